@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class Gathered<T> {
     private static final int SIZE_STANDARD = 100;
     private static final int SIZE_MAX = 1_000;
-    private static final int BYTES_MAX = 1 << 20;
+
+    /** Of what is on a page but for its last thing. */
+    static final int BYTES_MAX = 1 << 20;
 
     private final Comparator<T> order;
     private final TreeSet<T> all;
@@ -44,9 +46,18 @@ final class Gathered<T> {
      * @throws Refused if it says something else than 0 to 1,000
      */
     static int size(int asked) throws Refused {
+        return size("page_size", asked);
+    }
+
+    /** How many a caller wants of the largest things; likewise. */
+    static int limit(int asked) throws Refused {
+        return size("limit", asked);
+    }
+
+    private static int size(String field, int asked) throws Refused {
         if (asked < 0 || asked > SIZE_MAX) {
             throw new Refused(
-                    Code.INVALID_ARGUMENT, "page_size is 1 to 1,000, or 0 for 100; not " + asked);
+                    Code.INVALID_ARGUMENT, field + " is 1 to 1,000, or 0 for 100; not " + asked);
         }
         return asked == 0 ? SIZE_STANDARD : asked;
     }

@@ -1,6 +1,7 @@
 package io.carillon.api.server;
 
 import com.google.rpc.Code;
+import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FindLargestQueues;
 import io.carillon.api.between.LargestQueues;
@@ -24,18 +25,21 @@ final class LargestQueuesPage {
     /** Clients that nodes describe in one answer. */
     private static final int DESCRIBED_MAX = 250;
 
+    private static final Comparator<QueueBytes> LARGEST_FIRST =
+            Comparator.comparingLong(QueueBytes::getBytes)
+                    .reversed()
+                    .thenComparing(QueueBytes::getClientId);
+
     private final Everywhere nodes;
     private final ListLargestQueuesRequest request;
-    private final Largest<QueueBytes> largest;
+    private final PageOf<QueueBytes> largest;
     private final ListClientsResponse.Builder page = ListClientsResponse.newBuilder();
 
     LargestQueuesPage(Everywhere nodes, ListLargestQueuesRequest request) throws Refused {
-        int limit = Largest.limit(request.getLimit());
+        int limit = Gathered.limit(request.getLimit());
         this.nodes = nodes;
         this.request = request.toBuilder().setLimit(limit).build();
-        this.largest =
-                new Largest<>(
-                        limit, QueueBytes::getBytes, Comparator.comparing(QueueBytes::getClientId));
+        this.largest = new PageOf<>(LARGEST_FIRST, limit);
     }
 
     ListClientsResponse make() throws Refused {
@@ -46,7 +50,7 @@ final class LargestQueuesPage {
             }
             try {
                 LargestQueues found = ask(shard);
-                largest.add(found.getQueuesList());
+                found.getQueuesList().forEach(largest::add);
                 shards = found.getShards();
             } catch (Refused e) {
                 if (e.code() != Code.UNAVAILABLE || shards == 1) {
@@ -56,7 +60,7 @@ final class LargestQueuesPage {
             }
         }
         List<String> clientIds =
-                largest.all(QueueBytes::getSerializedSize).stream()
+                largest.things(QueueBytes::getSerializedSize, Gathered.BYTES_MAX).stream()
                         .map(QueueBytes::getClientId)
                         .toList();
         for (int i = 0; i < clientIds.size(); i += DESCRIBED_MAX) {

@@ -3,6 +3,7 @@ package io.carillon.api.server;
 import com.google.rpc.Code;
 import io.carillon.api.BrokerControl;
 import io.carillon.api.MessageFeed;
+import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.TopicOrder;
 import io.carillon.api.between.FindSubscriptions;
@@ -34,6 +35,10 @@ import java.util.List;
 /** Subscriptions, retained messages, publishing and subscribing. */
 final class MessageApi extends MessageServiceImplBase {
     private static final String ALL = "#";
+    private static final Comparator<Message> LARGEST_FIRST =
+            Comparator.comparingLong(Message::getPayloadBytes)
+                    .reversed()
+                    .thenComparing(Message::getTopic);
 
     private final Everywhere nodes;
     private final BrokerControl control;
@@ -128,20 +133,17 @@ final class MessageApi extends MessageServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
-                    int limit = Largest.limit(request.getLimit());
-                    Largest<Message> largest =
-                            new Largest<>(
-                                    limit,
-                                    Message::getPayloadBytes,
-                                    Comparator.comparing(Message::getTopic));
+                    int limit = Gathered.limit(request.getLimit());
+                    PageOf<Message> largest = new PageOf<>(LARGEST_FIRST, limit);
                     new RetainedTour(nodes, orAll(request.getFilter()), 0, false, limit)
                             .go(
                                     (slice, _) -> {
                                         requireRelease(slice);
-                                        largest.add(slice.getLargestList());
+                                        slice.getLargestList().forEach(largest::add);
                                     });
                     return ListRetainedResponse.newBuilder()
-                            .addAllMessages(largest.all(Message::getSerializedSize))
+                            .addAllMessages(
+                                    largest.things(Message::getSerializedSize, Gathered.BYTES_MAX))
                             .build();
                 });
     }

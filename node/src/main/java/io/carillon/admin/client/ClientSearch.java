@@ -2,8 +2,9 @@ package io.carillon.admin.client;
 
 import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.LedShards;
-import io.carillon.admin.reply.PageOf;
+import io.carillon.admin.reply.Shown;
 import io.carillon.api.Glob;
+import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.ClientIds;
 import io.carillon.api.v1.ListClientsRequest;
@@ -65,7 +66,7 @@ final class ClientSearch {
             }
         }
         return ClientIds.newBuilder()
-                .addAllClientIds(page.things(String::length))
+                .addAllClientIds(page.things(String::length, Shown.PAGE_BYTES))
                 .setMore(page.hasMore())
                 .setCoverage(led.coverage(covered))
                 .build();

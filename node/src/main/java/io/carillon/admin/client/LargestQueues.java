@@ -2,8 +2,9 @@ package io.carillon.admin.client;
 
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Await;
-import io.carillon.admin.reply.PageOf;
+import io.carillon.admin.reply.Shown;
 import io.carillon.api.Glob;
+import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FindLargestQueues;
 import io.carillon.api.between.QueueBytes;
@@ -57,7 +58,8 @@ final class LargestQueues {
         } while (!part.last());
         var answer =
                 io.carillon.api.between.LargestQueues.newBuilder().setShards(sessions.shardCount());
-        for (Waiting each : largest.things(one -> one.client().clientId().length())) {
+        for (Waiting each :
+                largest.things(one -> one.client().clientId().length(), Shown.PAGE_BYTES)) {
             answer.addQueues(
                     QueueBytes.newBuilder()
                             .setClientId(each.client().clientId())

@@ -2,8 +2,8 @@ package io.carillon.admin.message;
 
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Await;
-import io.carillon.admin.reply.PageOf;
 import io.carillon.admin.reply.Shown;
+import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.ReadRetained;
 import io.carillon.api.between.RetainedSlice;
@@ -99,7 +99,8 @@ final class RetainedSlices {
                                         .setPrefix(prefix)
                                         .setMessages(sum.messages)
                                         .setBytes(sum.bytes)));
-        slice.addAllLargest(largest.things(io.carillon.api.v1.Message::getSerializedSize));
+        slice.addAllLargest(
+                largest.things(io.carillon.api.v1.Message::getSerializedSize, Shown.PAGE_BYTES));
         if (last != null && reader.hasNext()) {
             slice.setAfter(last.name());
         }

@@ -1,9 +1,9 @@
 package io.carillon.admin.message;
 
 import io.carillon.admin.reply.LedShards;
-import io.carillon.admin.reply.PageOf;
 import io.carillon.admin.reply.Shown;
 import io.carillon.api.Glob;
+import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.TopicOrder;
 import io.carillon.api.between.FindSubscriptions;
@@ -65,7 +65,7 @@ final class SubscriptionSearch {
                 });
         Subscriptions.Builder answer =
                 Subscriptions.newBuilder().setCoverage(led.coverage(led.now()));
-        for (Found each : page.things(Found::bytes)) {
+        for (Found each : page.things(Found::bytes, Shown.PAGE_BYTES)) {
             answer.addSubscriptions(Shown.subscription(each.clientId(), each.subscription(), node));
         }
         return answer.setMore(page.hasMore()).build();

@@ -1,4 +1,4 @@
-package io.carillon.admin.reply;
+package io.carillon.api;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,12 +39,13 @@ public final class PageOf<T> {
      * What it has, in order; not all of it if that is much.
      *
      * @param bytes how large a thing is
+     * @param bytesMax of those before the last one
      */
-    public List<T> things(ToIntFunction<T> bytes) {
+    public List<T> things(ToIntFunction<T> bytes, int bytesMax) {
         List<T> things = new ArrayList<>(first.size());
         long sum = 0;
         for (T thing : first) {
-            if (sum > Shown.PAGE_BYTES) {
+            if (sum > bytesMax) {
                 more = true;
                 break;
             }
