@@ -14,6 +14,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decrypts private keys in the two ways that there are: as a whole (PKCS #8, by PBKDF2 or scrypt),
@@ -27,6 +28,11 @@ final class KeyDecryption {
     static boolean isNeeded(PemFile.Block block) {
         return block.label().equals(WHOLE)
                 || block.headers().getOrDefault("Proc-Type", "").endsWith("ENCRYPTED");
+    }
+
+    /** What is too much about the work that it asks for; null if nothing is. */
+    static @Nullable String excess(PemFile.Block block) {
+        return block.label().equals(WHOLE) ? DerivationCost.excess(block.der()) : null;
     }
 
     /** The same key, not encrypted. */

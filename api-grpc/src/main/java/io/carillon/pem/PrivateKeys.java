@@ -57,6 +57,14 @@ public final class PrivateKeys {
 
     private static PrivateKey encrypted(Path path, PemFile.Block block, KeyPassword password)
             throws PemException {
+        String excess = KeyDecryption.excess(block);
+        if (excess != null) {
+            throw new PemException(
+                    path
+                            + " asks for too much work to be decrypted: "
+                            + excess
+                            + "; write the key anew with `openssl pkcs8 -topk8 -in FILE -out NEW`");
+        }
         if (password.text().isEmpty()) {
             throw new PemException(path + " is encrypted: set " + password.setting());
         }

@@ -18,6 +18,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
@@ -89,10 +90,10 @@ final class PacketFields {
 
     private static Publish getPublish(FieldReader in, @Nullable Topic before) {
         int flags = in.getByte();
-        int packetId = (int) in.getNumber();
+        int packetId = getPacketId(in);
         int[] identifiers = new int[in.getCount()];
         for (int i = 0; i < identifiers.length; i++) {
-            identifiers[i] = (int) in.getNumber();
+            identifiers[i] = in.getInt(0, Subscription.IDENTIFIER_MAX);
         }
         return new Publish(
                 MessageFields.get(in, before),
@@ -147,7 +148,7 @@ final class PacketFields {
         if (type == PUBLISH) {
             return getPublish(in, before);
         }
-        int packetId = (int) in.getNumber();
+        int packetId = getPacketId(in);
         int count = in.getCount();
         if (type == UNSUBSCRIBE) {
             List<String> filters = new ArrayList<>(count);
@@ -179,6 +180,11 @@ final class PacketFields {
             case PUBCOMP -> new Pubcomp(packetId, reason, text, users);
             default -> throw new UnreadableMessage("a packet of type " + type);
         };
+    }
+
+    /** 0 for a PUBLISH that nobody acknowledges. */
+    static int getPacketId(FieldReader in) {
+        return in.getInt(0, 65_535);
     }
 
     static ReasonCode getReason(FieldReader in) throws UnreadableMessage {

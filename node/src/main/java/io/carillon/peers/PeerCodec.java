@@ -2,12 +2,14 @@ package io.carillon.peers;
 
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
+import io.carillon.cluster.ShardId;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.peers.PeerMessage.AllStored;
 import io.carillon.peers.PeerMessage.AskRetained;
+import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.peers.PeerMessage.RetainedRows;
 import io.carillon.peers.PeerMessage.Stored;
@@ -72,7 +74,11 @@ public final class PeerCodec {
     private static PeerMessage get(int kind, FieldReader in) throws UnreadableMessage {
         return switch (kind) {
             case PUBLISHING -> PublishingFields.get(in);
-            case STORED -> new Stored(in.getNumber(), PacketFields.getReason(in), getNumbers(in));
+            case STORED ->
+                    new Stored(
+                            in.getNumber(),
+                            PacketFields.getReason(in),
+                            getShards(in, Part.TRANSIENTS));
             case ALL_STORED -> new AllStored(getAscending(in));
             case ASK_RETAINED -> getAskRetained(in);
             case RETAINED_ROWS -> getRetainedRows(in);
@@ -83,7 +89,7 @@ public final class PeerCodec {
     private static AskRetained getAskRetained(FieldReader in) {
         String filter = in.getText();
         String after = in.getOptionalText();
-        return new AskRetained(filter, getNumbers(in), after);
+        return new AskRetained(filter, getShards(in, 0), after);
     }
 
     private static void put(FieldWriter out, RetainedRows page) {
@@ -104,7 +110,7 @@ public final class PeerCodec {
 
     private static RetainedRows getRetainedRows(FieldReader in) {
         String after = in.getOptionalText();
-        List<Integer> shards = getNumbers(in);
+        List<Integer> shards = getShards(in, 0);
         int count = in.getCount();
         List<RetainedRow> rows = new ArrayList<>(count);
         Topic before = null;
@@ -145,13 +151,13 @@ public final class PeerCodec {
         numbers.forEach(out::putNumber);
     }
 
-    private static List<Integer> getNumbers(FieldReader in) {
+    private static List<Integer> getShards(FieldReader in, int least) {
         int count = in.getCount();
-        List<Integer> numbers = new ArrayList<>(count);
+        List<Integer> shards = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            numbers.add((int) in.getNumber());
+            shards.add(in.getInt(least, ShardId.NUMBER_MAX));
         }
-        return numbers;
+        return shards;
     }
 
     /** Bytes that cannot be the fields of a message. */

@@ -2,6 +2,7 @@ package io.carillon.peers;
 
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
+import io.carillon.cluster.ShardId;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
@@ -124,9 +125,12 @@ final class PublishingFields {
                     case RETAINING -> new Purpose.Retaining();
                     default -> throw new IllegalArgumentException("a purpose of " + flags);
                 };
-        int shard = (int) in.getNumber() - 1;
-        long number = in.getNumber();
-        long first = number == 0 ? 0 : number - in.getNumber();
+        int shard = in.getInt(0, ShardId.NUMBER_MAX + 1) - 1;
+        if (shard == Part.TRANSIENTS && purpose instanceof Purpose.Retaining) {
+            throw new IllegalArgumentException("only shards retain");
+        }
+        long number = in.getNumber(0, Long.MAX_VALUE);
+        long first = number == 0 ? 0 : number - in.getNumber(0, number);
         return new Part(shard, purpose, number, first, (flags & AGAIN) != 0);
     }
 }

@@ -2,6 +2,7 @@ package io.carillon.peers;
 
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
+import io.carillon.cluster.ShardId;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
@@ -124,8 +125,12 @@ final class SessionFields {
                             in.getNumber(),
                             in.getFlag(),
                             in.getFlag(),
-                            (int) in.getNumber());
-            case DETACH -> new Detach(connection, in.getFlag(), in.getNumber() - 1);
+                            getReceiveMaximum(in));
+            case DETACH ->
+                    new Detach(
+                            connection,
+                            in.getFlag(),
+                            in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1);
             case TO_SUBSCRIBE -> new ToSubscribe(connection, getCommand(in));
             case TO_SESSION -> new ToSession(connection, PacketFields.get(in));
             case FLOW -> new Flow(connection, in.getFlag());
@@ -133,10 +138,10 @@ final class SessionFields {
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());
             case TO_CLIENT -> new ToClient(connection, PacketFields.get(in));
             case DETACHED -> new Detached(connection);
-            case CALL_ROLL -> new CallRoll(connection, (int) in.getNumber());
-            case ALL_ANNOUNCED -> new AllAnnounced(connection, (int) in.getNumber());
-            case ASK_STANDING -> new AskStanding(connection, (int) in.getNumber());
-            case STANDING -> new Standing(connection, (int) in.getNumber());
+            case CALL_ROLL -> new CallRoll(connection, getShard(in));
+            case ALL_ANNOUNCED -> new AllAnnounced(connection, getShard(in));
+            case ASK_STANDING -> new AskStanding(connection, getShard(in));
+            case STANDING -> new Standing(connection, getShard(in));
             case CLOSE -> new Close(connection, PacketFields.getReason(in), in.getText());
             default -> throw new UnreadableMessage("a message of kind " + kind);
         };
@@ -164,16 +169,24 @@ final class SessionFields {
                 in.getText(),
                 Principal.from(in),
                 in.getFlag(),
-                in.getNumber(),
-                (int) in.getNumber(),
+                in.getNumber(0, MessageFields.SECONDS_MAX),
+                getReceiveMaximum(in),
                 in.getFlag() ? getWill(in) : null,
                 in.getNumber());
     }
 
+    private static int getReceiveMaximum(FieldReader in) {
+        return in.getInt(0, 65_535);
+    }
+
+    private static int getShard(FieldReader in) {
+        return in.getInt(0, ShardId.NUMBER_MAX);
+    }
+
     private static Will getWill(FieldReader in) {
         int flags = in.getByte();
-        long delaySeconds = in.getNumber();
-        long expirySeconds = in.getNumber() - 1;
+        long delaySeconds = in.getNumber(0, MessageFields.SECONDS_MAX);
+        long expirySeconds = in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1;
         return new Will(
                 MessageFields.get(in, null),
                 QoS.of(flags & 3),
@@ -203,7 +216,7 @@ final class SessionFields {
     }
 
     private static SubscribeCommand getCommand(FieldReader in) throws UnreadableMessage {
-        int packetId = (int) in.getNumber();
+        int packetId = PacketFields.getPacketId(in);
         int count = in.getCount();
         List<SubscribeCommand.Item> items = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -223,6 +236,6 @@ final class SessionFields {
                         in.getFlag(),
                         in.getFlag(),
                         SubscriptionOptions.RetainHandling.of(in.getByte()));
-        return new Subscription(filter, options, (int) in.getNumber());
+        return new Subscription(filter, options, in.getInt(0, Subscription.IDENTIFIER_MAX));
     }
 }

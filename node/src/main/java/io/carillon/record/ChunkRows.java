@@ -5,6 +5,7 @@ import io.carillon.bytes.FieldWriter;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,15 @@ public final class ChunkRows {
     }
 
     private static ChunkHead head(FieldReader row) {
-        return new ChunkHead(row.getCount(), row.getNumber(), row.getNumber(), row.getNumber());
+        int count = row.getCount();
+        if (count == 0) {
+            throw RowFormat.damaged();
+        }
+        return new ChunkHead(
+                count,
+                row.getNumber(0, Long.MAX_VALUE),
+                row.getNumber(0, Long.MAX_VALUE),
+                row.getNumber());
     }
 
     /**
@@ -103,11 +112,7 @@ public final class ChunkRows {
             String sharedFilter = (flags & SHARED) == 0 ? null : row.getText();
             Message message;
             if ((flags & HOLDS_MESSAGE) == 0) {
-                int number = (int) row.getNumber();
-                if (number < 1 || number > block.size()) {
-                    throw RowFormat.damaged();
-                }
-                message = block.get(number - 1);
+                message = block.get(row.getInt(1, block.size()) - 1);
             } else {
                 message = MessageFields.get(row, topic);
                 topic = message.topic();
@@ -130,7 +135,7 @@ public final class ChunkRows {
     private static int[] identifiers(FieldReader row) {
         int[] identifiers = new int[row.getCount()];
         for (int i = 0; i < identifiers.length; i++) {
-            identifiers[i] = (int) row.getNumber();
+            identifiers[i] = row.getInt(0, Subscription.IDENTIFIER_MAX);
         }
         return identifiers;
     }
@@ -184,13 +189,19 @@ public final class ChunkRows {
 
     public static QueueState decodeState(byte[] value) {
         FieldReader row = RowFormat.open(value);
-        return new QueueState(row.getNumber(), places(row), places(row));
+        return new QueueState(row.getNumber(0, Long.MAX_VALUE), ranges(row), ranges(row));
     }
 
-    private static long[] places(FieldReader row) {
+    /** Pairs of places, upwards: none can be in two of them. */
+    private static long[] ranges(FieldReader row) {
         long[] places = new long[row.getCount()];
+        long least = 0;
         for (int i = 0; i < places.length; i++) {
-            places[i] = row.getNumber();
+            places[i] = row.getNumber(least, Long.MAX_VALUE);
+            least = places[i];
+        }
+        if (places.length % 2 != 0) {
+            throw RowFormat.damaged();
         }
         return places;
     }

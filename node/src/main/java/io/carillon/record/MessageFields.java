@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A message as fields. One with the topic of the one before it does not repeat that. */
 public final class MessageFields {
+    /** The longest time that MQTT can say, in its four bytes. */
+    public static final long SECONDS_MAX = 0xFFFF_FFFFL;
+
     private MessageFields() {}
 
     /**
@@ -33,7 +36,7 @@ public final class MessageFields {
         long expiresAt = in.getNumber();
         byte[] name = in.getBytes();
         Topic topic = name.length == 0 && before != null ? before : topic(name);
-        MessageProperties properties = MessageProperties.ofChecked(in.getBytes());
+        MessageProperties properties = MessageProperties.of(in.getBytes());
         return new Message(
                 topic, in.getBytes(), properties, expiresAt == 0 ? Message.NEVER : expiresAt);
     }

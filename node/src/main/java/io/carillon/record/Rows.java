@@ -71,7 +71,8 @@ public final class Rows {
                         (flags & 4) != 0,
                         (flags & 8) != 0,
                         SubscriptionOptions.RetainHandling.of(row.getByte()));
-        return new Subscription(TopicFilter.of(filter), options, (int) row.getNumber());
+        return new Subscription(
+                TopicFilter.of(filter), options, row.getInt(0, Subscription.IDENTIFIER_MAX));
     }
 
     public static byte[] encode(SessionRow session) {
@@ -111,16 +112,16 @@ public final class Rows {
         String userName = row.getOptionalText();
         int flags = row.getByte();
         Set<String> groups = (flags & GROUPS) == 0 ? Set.of() : Principal.getGroups(row);
-        long expirySeconds = row.getNumber();
+        long expirySeconds = row.getNumber(0, MessageFields.SECONDS_MAX);
         if (flags == 0 && expirySeconds != 0) {
             // Builds of 19 to 22 December 2026 wrote a 0 first. Only durable sessions expire.
             flags = (int) expirySeconds;
-            expirySeconds = row.getNumber();
+            expirySeconds = row.getNumber(0, MessageFields.SECONDS_MAX);
         }
         long attachment = row.getNumber();
         long caller = row.getNumber();
-        long detachedAtMillis = row.getNumber();
-        long sentSeq = row.getNumber();
+        long detachedAtMillis = row.getNumber(0, Long.MAX_VALUE);
+        long sentSeq = row.getNumber(0, Long.MAX_VALUE);
         Will will = row.getByte() == 0 ? null : getWill(row);
         return new SessionRow(
                 session,
@@ -205,8 +206,8 @@ public final class Rows {
 
     private static Will getWill(FieldReader row) {
         int flags = row.getByte();
-        long delaySeconds = row.getNumber();
-        long expirySeconds = row.getNumber() - 1;
+        long delaySeconds = row.getNumber(0, MessageFields.SECONDS_MAX);
+        long expirySeconds = row.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1;
         return new Will(
                 getMessage(row),
                 QoS.of(flags & 3),
@@ -218,7 +219,7 @@ public final class Rows {
     private static Message getMessage(FieldReader row) {
         long expiresAt = row.getNumber();
         Topic topic = MessageFields.topic(row.getBytes());
-        MessageProperties properties = MessageProperties.ofChecked(row.getBytes());
+        MessageProperties properties = MessageProperties.of(row.getBytes());
         return new Message(
                 topic, row.getRest(), properties, expiresAt == 0 ? Message.NEVER : expiresAt);
     }

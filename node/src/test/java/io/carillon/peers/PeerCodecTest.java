@@ -176,6 +176,35 @@ final class PeerCodecTest {
         }
     }
 
+    /** What nobody sends would reach clients, or shards that are none. */
+    @Test
+    void whatThereCanNotBeIsRefused() {
+        Publish publish = new Publish(MESSAGE, QoS.AT_LEAST_ONCE, false, false, 65_536);
+        assertUnreadable(new SessionMessage.ToClient(1, List.of(publish)));
+        assertUnreadable(new SessionMessage.ToClient(1, List.of(new Puback(65_536))));
+        assertUnreadable(new SessionMessage.CallRoll(1, 65_536));
+        assertUnreadable(
+                new SessionMessage.Attach(1, "c", Principal.ANONYMOUS, true, 1L << 32, 1, null, 0));
+        assertUnreadable(new PeerMessage.AskRetained("#", List.of(-1), null));
+        Publication publication = new Publication(MESSAGE, QoS.AT_MOST_ONCE, true, null);
+        PeerMessage.Part retaining =
+                new PeerMessage.Part(PeerMessage.Part.TRANSIENTS, new Retaining(), 0, 0, false);
+        assertUnreadable(new PeerMessage.Publishing(1, 1, publication, List.of(retaining)));
+        MessageProperties cut = MessageProperties.ofChecked(new byte[] {3, 0});
+        Publication damaged =
+                new Publication(
+                        new Message(TOPIC, new byte[0], cut, Message.NEVER),
+                        QoS.AT_MOST_ONCE,
+                        false,
+                        null);
+        assertUnreadable(new PeerMessage.Publishing(1, 1, damaged, List.of()));
+    }
+
+    private static void assertUnreadable(PeerMessage message) {
+        byte[] bytes = PeerCodec.encode(message);
+        assertThrows(UnreadableMessage.class, () -> PeerCodec.decode(bytes));
+    }
+
     @Test
     void whatBelongsToNoSessionIsNotSent() {
         PeerMessage wrong = new SessionMessage.ToSession(1, List.of(new Pingreq()));

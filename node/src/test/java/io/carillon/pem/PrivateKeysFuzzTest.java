@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.testing.Cost;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
@@ -22,7 +24,7 @@ class PrivateKeysFuzzTest {
     private static final Path FILE = Path.of("fuzz.pem");
     private static final KeyPassword NONE = new KeyPassword(Optional.empty(), "a password");
 
-    static Stream<Arguments> files() throws GeneralSecurityException {
+    static Stream<Arguments> files() throws GeneralSecurityException, IOException {
         byte[] key = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate().getEncoded();
         String pkcs8 = Base64.getMimeEncoder().encodeToString(key);
         return Stream.of(
@@ -31,10 +33,18 @@ class PrivateKeysFuzzTest {
                         pem("EC PRIVATE KEY", "MIT/////"),
                         pem("RSA PRIVATE KEY", "A==="),
                         pem("ENCRYPTED PRIVATE KEY", "MAA="),
+                        file("ec-pkcs8-aes256"),
+                        file("ec-pkcs8-scrypt"),
+                        file("ec-pkcs8-pkcs12-des3"),
                         pem("RSA PRIVATE KEY", "Proc-Type: 4,ENCRYPTED\n\nMAA="),
                         pem("CERTIFICATE", "MAA="),
                         "-----BEGIN -----END ")
                 .map(text -> Arguments.of((Object) text.getBytes(ISO_8859_1)));
+    }
+
+    /** Encrypted: what it asks for is looked at before the password is. */
+    private static String file(String name) throws IOException {
+        return Files.readString(Path.of("src/test/resources/io/carillon/pem/keys", name));
     }
 
     private static String pem(String label, String base64) {

@@ -16,7 +16,21 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.util.Base64;
 import java.util.Optional;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.misc.MiscObjectIdentifiers;
+import org.bouncycastle.asn1.misc.ScryptParams;
+import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
+import org.bouncycastle.asn1.pkcs.EncryptionScheme;
+import org.bouncycastle.asn1.pkcs.KeyDerivationFunc;
+import org.bouncycastle.asn1.pkcs.PBES2Parameters;
+import org.bouncycastle.asn1.pkcs.PBKDF2Params;
+import org.bouncycastle.asn1.pkcs.PKCS12PBEParams;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +135,51 @@ final class PrivateKeysTest {
         String missing =
                 assertThrows(PemException.class, () -> PrivateKeys.read(file, NONE)).getMessage();
         assertEquals(KEYS.resolve(name) + " is encrypted: set a.password", missing);
+    }
+
+    /** Such a file would keep the node from starting, for years or for want of memory. */
+    @Test
+    void oneThatIsTooCostlyToDecryptIsExplained() throws Exception {
+        byte[] salt = new byte[16];
+        ASN1ObjectIdentifier pbkdf2 = PKCSObjectIdentifiers.id_PBKDF2;
+        ASN1ObjectIdentifier scrypt = MiscObjectIdentifiers.id_scrypt;
+        assertFails(
+                encrypted(pbkdf2, new PBKDF2Params(salt, Integer.MAX_VALUE)),
+                "key.pem asks for too much work to be decrypted: more than 10000000"
+                        + " rounds; write the key anew with `openssl pkcs8");
+        assertFails(
+                encrypted(scrypt, new ScryptParams(salt, 1 << 20, 8, 1)),
+                "more than 64 MiB of memory");
+        assertFails(
+                encrypted(scrypt, new ScryptParams(salt, 1 << 14, 8, 1 << 20)),
+                "a parallelization of more than 16");
+        assertFails(
+                encrypted(
+                        new AlgorithmIdentifier(
+                                PKCSObjectIdentifiers.pbeWithSHAAnd3_KeyTripleDES_CBC,
+                                new PKCS12PBEParams(salt, 10_000_001))),
+                "more than 10000000 rounds");
+        assertFails(
+                encrypted(pbkdf2, new PBKDF2Params(salt, 10_000_000)),
+                "is encrypted: set a.password");
+    }
+
+    private static String encrypted(ASN1ObjectIdentifier function, ASN1Encodable parameters)
+            throws IOException {
+        return encrypted(
+                new AlgorithmIdentifier(
+                        PKCSObjectIdentifiers.id_PBES2,
+                        new PBES2Parameters(
+                                new KeyDerivationFunc(function, parameters),
+                                new EncryptionScheme(
+                                        NISTObjectIdentifiers.id_aes256_CBC,
+                                        new DEROctetString(new byte[16])))));
+    }
+
+    private static String encrypted(AlgorithmIdentifier by) throws IOException {
+        return pem(
+                "ENCRYPTED PRIVATE KEY",
+                new EncryptedPrivateKeyInfo(by, new byte[64]).getEncoded());
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
@@ -13,6 +14,7 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.storage.StorageException;
 import io.carillon.testing.Cost;
 import java.util.Arrays;
@@ -62,12 +64,21 @@ class RowsFuzzTest {
                                 CHUNK,
                                 ChunkRows.encode(new Chunk(1, 9, entries, new int[] {0, 1, 0, 0}))),
                         seed(BLOCK, ChunkRows.encode(List.of(MESSAGE, MESSAGE))),
+                        seed(BLOCK, ChunkRows.encode(List.of(describedMessage()))),
                         seed(
                                 QUEUE,
                                 ChunkRows.encode(
                                         new QueueState(5, new long[] {7, 9}, new long[] {6, 7}))),
                         seed(INBOUND, Rows.encode(new InboundRow(3, List.of(new Pick("f", -1))))),
                         seed(ORIGIN, Rows.encode(new OriginRow(new TakenNumbers(9, 5), 1_000)))));
+    }
+
+    /** One with each property that travels. */
+    private static Message describedMessage() {
+        ForwardedProperties properties =
+                new ForwardedProperties(
+                        true, "text/plain", "a/b", new byte[] {0, 1}, UserProperties.of("a", "b"));
+        return new Message(Topic.of("a"), new byte[0], properties.encode(), Message.NEVER);
     }
 
     private static Arguments seed(int kind, byte[] row) {
@@ -141,6 +152,7 @@ class RowsFuzzTest {
         List<Message> read = readable(row, ChunkRows::decodeBlock);
         for (Message each : read == null ? List.<Message>of() : read) {
             assertArrayEquals(each.topic().name().getBytes(UTF_8), each.topic().utf8());
+            assertNotNull(ForwardedProperties.of(each.properties())); // as operators see them
         }
     }
 

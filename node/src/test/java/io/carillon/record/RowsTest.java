@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -258,6 +259,51 @@ class RowsTest {
                             + " wrote it, or a newer one",
                     refused.getMessage());
         }
+    }
+
+    /** Each would reach a client, or a loop, as something that there can't be. */
+    @Test
+    void whatNobodyWritesIsDamage() {
+        byte[] properties = {0x26, 0, 1, 'a', 0, 9, 'b'};
+        Message endless =
+                new Message(
+                        Topic.of("a"),
+                        new byte[0],
+                        MessageProperties.ofChecked(properties),
+                        Message.NEVER);
+        assertDamaged(
+                Rows::decodeRetained, Rows.encode(new RetainedRow(endless, QoS.AT_MOST_ONCE)));
+        assertDamaged(ChunkRows::decodeBlock, ChunkRows.encode(List.of(endless)));
+        assertDamaged(
+                row -> Rows.decodeSubscription("a", row),
+                Rows.encode(
+                        new Subscription(
+                                TopicFilter.of("a"),
+                                SubscriptionOptions.of(QoS.AT_MOST_ONCE),
+                                268_435_456)));
+        assertDamaged(row -> Rows.decodeSession(1, row), session(-1, null));
+        assertDamaged(
+                row -> Rows.decodeSession(1, row),
+                session(0, new Will(PLAIN, QoS.AT_MOST_ONCE, false, 1L << 32, -1)));
+        assertDamaged(ChunkRows::decodeState, state(5));
+        assertDamaged(ChunkRows::decodeState, state(5, 9, 8, 9));
+        assertDamaged(ChunkRows::decodeState, state(-9, -8));
+        assertDamaged(ChunkRows::decodeHead, new byte[] {1, 0, 0, 0, 0});
+    }
+
+    private static byte[] session(long expirySeconds, @Nullable Will will) {
+        return Rows.encode(
+                new SessionRow(
+                        1, "c", Principal.ANONYMOUS, true, expirySeconds, 0, 0, true, 0, will, 0));
+    }
+
+    private static byte[] state(long... doneBeyond) {
+        return ChunkRows.encode(new QueueState(5, doneBeyond, new long[0]));
+    }
+
+    private static void assertDamaged(Function<byte[], Object> decoder, byte[] row) {
+        StorageException refused = assertThrows(StorageException.class, () -> decoder.apply(row));
+        assertTrue(refused.getMessage().contains("damaged"), refused.getMessage());
     }
 
     /** A row that is cut off is named as damaged, whatever its kind. */

@@ -43,6 +43,20 @@ public final class FieldReader {
         throw damaged.get();
     }
 
+    /** A number that makes sense within these bounds only. */
+    public long getNumber(long least, long most) {
+        long number = getNumber();
+        if (number < least || number > most) {
+            throw damaged.get();
+        }
+        return number;
+    }
+
+    /** The same, small enough for an int. */
+    public int getInt(int least, int most) {
+        return (int) getNumber(least, most);
+    }
+
     /** A number of things that follow, each at least a byte. */
     public int getCount() {
         long count = getNumber();

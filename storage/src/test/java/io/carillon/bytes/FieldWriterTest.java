@@ -57,6 +57,17 @@ final class FieldWriterTest {
     }
 
     @Test
+    void numbersOutOfBoundsAreDamage() {
+        byte[] bytes = new FieldWriter(1).putNumber(7).putNumber(-1).putNumber(1L << 32).toBytes();
+        assertEquals(7, new FieldReader(bytes, IllegalStateException::new).getInt(7, 7));
+        FieldReader in = new FieldReader(bytes, IllegalStateException::new);
+        assertThrows(IllegalStateException.class, () -> in.getInt(8, 9));
+        assertThrows(IllegalStateException.class, () -> in.getNumber(0, Long.MAX_VALUE));
+        // Its lower half is a good one.
+        assertThrows(IllegalStateException.class, () -> in.getInt(0, Integer.MAX_VALUE));
+    }
+
+    @Test
     void numbersOfAnySize() {
         Random random = new Random(1);
         for (int i = 0; i < 10_000; i++) {

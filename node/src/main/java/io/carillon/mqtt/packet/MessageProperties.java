@@ -24,6 +24,43 @@ public final class MessageProperties {
         return encoded.length == 0 ? NONE : new MessageProperties(encoded);
     }
 
+    /**
+     * The properties of bytes that come from a disk or another node.
+     *
+     * @throws IllegalArgumentException if they are not whole, or not of those that travel
+     */
+    public static MessageProperties of(byte[] encoded) {
+        int at = 0;
+        while (at < encoded.length) {
+            at = behindProperty(encoded, at);
+        }
+        if (at > encoded.length) {
+            throw new IllegalArgumentException("message properties that end in the middle");
+        }
+        return ofChecked(encoded);
+    }
+
+    /** Where the next one begins, or beyond the end. Source: MQTT 5.0, 2.2.2.2. */
+    private static int behindProperty(byte[] encoded, int at) {
+        return switch (encoded[at]) {
+            case 0x01 -> at + 2; // payload format indicator
+            // Content type, response topic, correlation data.
+            case 0x03, 0x08, 0x09 -> behindField(encoded, at + 1);
+            // A user property: name and value.
+            case 0x26 -> behindField(encoded, behindField(encoded, at + 1));
+            default ->
+                    throw new IllegalArgumentException(
+                            "property " + encoded[at] + " does not travel with a message");
+        };
+    }
+
+    /** Behind two bytes with a length, and as many bytes. */
+    private static int behindField(byte[] encoded, int at) {
+        return at + 2 > encoded.length
+                ? encoded.length + 1
+                : at + 2 + ((encoded[at] & 0xFF) << 8 | encoded[at + 1] & 0xFF);
+    }
+
     /** The properties as on the wire, without a length before them; never to be written to. */
     public byte[] encoded() {
         return encoded;

@@ -73,6 +73,11 @@ public final class Reception {
     /** What is for this node of a publication. */
     public void received(NodeId from, Publishing publishing) {
         loop.assertInside();
+        if (publishing.parts().stream().anyMatch(part -> part.shard() >= shards.count())) {
+            // None of it rather than some.
+            answer(from, publishing, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, Set.of());
+            return;
+        }
         Set<Integer> elsewhere =
                 publishing.parts().isEmpty() ? Set.of() : ConcurrentHashMap.newKeySet();
         PublishReceipt parts =

@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageTest {
     private static final Topic TOPIC = Topic.of("a/b");
@@ -40,6 +44,46 @@ class MessageTest {
     void emptyPropertiesAreNone() {
         assertSame(MessageProperties.NONE, MessageProperties.ofChecked(new byte[0]));
         assertTrue(MessageProperties.NONE.isEmpty());
+    }
+
+    /** Of a disk or another node. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "0101",
+                "030000",
+                "0800012f",
+                "0900020001",
+                "26000161000162",
+                "01000101",
+            })
+    void propertiesAreReadAsTheyAre(String hex) {
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        assertSame(
+                bytes.length == 0 ? MessageProperties.NONE.encoded() : bytes,
+                MessageProperties.of(bytes).encoded());
+    }
+
+    /** Cut off, or of a kind that ends with a packet, as a subscription identifier does. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "01",
+                "03",
+                "0300",
+                "030001",
+                "08ffff2f",
+                "260001610001",
+                "2600016100",
+                "260001",
+                "0b01",
+                "00",
+                "ff",
+            })
+    void otherPropertiesAreRefused(String hex) {
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        assertThrows(IllegalArgumentException.class, () -> MessageProperties.of(bytes));
     }
 
     @Test

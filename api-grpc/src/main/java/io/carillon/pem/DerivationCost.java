@@ -1,0 +1,81 @@
+package io.carillon.pem;
+
+import java.math.BigInteger;
+import org.bouncycastle.asn1.misc.MiscObjectIdentifiers;
+import org.bouncycastle.asn1.misc.ScryptParams;
+import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
+import org.bouncycastle.asn1.pkcs.KeyDerivationFunc;
+import org.bouncycastle.asn1.pkcs.PBEParameter;
+import org.bouncycastle.asn1.pkcs.PBES2Parameters;
+import org.bouncycastle.asn1.pkcs.PBKDF2Params;
+import org.bouncycastle.asn1.pkcs.PKCS12PBEParams;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What it costs to make the key that a private key is encrypted with out of its password: the file
+ * says how much. Source: RFC 8018, A; RFC 7914, 7; RFC 7292, B and C.
+ */
+final class DerivationCost {
+    /** Some seconds. OpenSSL writes 2,048 rounds unless it is told otherwise. */
+    private static final long ROUNDS_MAX = 10_000_000;
+
+    /** Twice what OpenSSL reads. */
+    private static final long SCRYPT_BYTES_MAX = 64 << 20;
+
+    /** With that memory gone through so often. */
+    private static final long SCRYPT_PASSES_MAX = 16;
+
+    /** What scrypt keeps for each unit of cost and block size. Source: RFC 7914, 5. */
+    private static final long SCRYPT_UNIT_BYTES = 128;
+
+    private static final int CAP_BITS = 27;
+
+    private DerivationCost() {}
+
+    /**
+     * What is too much about it; null if nothing is, or if it can't be read: that has its own error
+     * later.
+     */
+    static @Nullable String excess(byte[] encrypted) {
+        try {
+            return excess(EncryptedPrivateKeyInfo.getInstance(encrypted).getEncryptionAlgorithm());
+        } catch (RuntimeException e) { // the library's own for damaged input
+            return null;
+        }
+    }
+
+    private static @Nullable String excess(AlgorithmIdentifier encryption) {
+        if (encryption.getAlgorithm().on(PKCSObjectIdentifiers.pkcs_12PbeIds)) {
+            return rounds(PKCS12PBEParams.getInstance(encryption.getParameters()).getIterations());
+        }
+        if (!encryption.getAlgorithm().equals(PKCSObjectIdentifiers.id_PBES2)) {
+            return rounds(PBEParameter.getInstance(encryption.getParameters()).getIterationCount());
+        }
+        KeyDerivationFunc function =
+                PBES2Parameters.getInstance(encryption.getParameters()).getKeyDerivationFunc();
+        return function.getAlgorithm().equals(MiscObjectIdentifiers.id_scrypt)
+                ? scrypt(ScryptParams.getInstance(function.getParameters()))
+                : rounds(PBKDF2Params.getInstance(function.getParameters()).getIterationCount());
+    }
+
+    private static @Nullable String rounds(BigInteger count) {
+        return capped(count) > ROUNDS_MAX ? "more than " + ROUNDS_MAX + " rounds" : null;
+    }
+
+    private static @Nullable String scrypt(ScryptParams asked) {
+        long bytes = SCRYPT_UNIT_BYTES * capped(asked.getCostParameter());
+        if (bytes * capped(asked.getBlockSize()) > SCRYPT_BYTES_MAX) {
+            return "more than " + (SCRYPT_BYTES_MAX >> 20) + " MiB of memory";
+        }
+        return capped(asked.getParallelizationParameter()) > SCRYPT_PASSES_MAX
+                ? "a parallelization of more than " + SCRYPT_PASSES_MAX
+                : null;
+    }
+
+    /** Above all that is allowed it does not matter by how much: these may have any length. */
+    private static long capped(BigInteger number) {
+        return number.bitLength() > CAP_BITS ? 1L << CAP_BITS : number.longValue();
+    }
+}
