@@ -24,14 +24,18 @@ public final class CertificateFile {
      */
     public static List<X509Certificate> read(Path path) throws PemException {
         List<X509Certificate> found = new ArrayList<>();
-        for (PemFile.Block block : PemFile.read(path).blocks()) {
+        List<PemFile.Block> blocks = PemFile.read(path).blocks();
+        for (PemFile.Block block : blocks) {
             if (LABELS.contains(block.label())) {
                 found.add(certificate(path, block.der()));
             }
         }
         if (found.isEmpty()) {
             throw new PemException(
-                    path + " holds no certificate; are certificate and key mixed up?");
+                    path
+                            + " holds no certificate but "
+                            + blocks.getFirst().label()
+                            + "; are certificate and key mixed up?");
         }
         return List.copyOf(found);
     }

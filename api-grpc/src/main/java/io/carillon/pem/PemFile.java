@@ -1,7 +1,8 @@
 package io.carillon.pem;
 
+import io.carillon.api.text.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +12,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A file of PEM blocks: base64 between {@code -----BEGIN LABEL-----} and {@code -----END
@@ -21,8 +23,13 @@ public record PemFile(Path path, List<Block> blocks) {
     private static final String BEGIN = "-----BEGIN ";
     private static final String DASHES = "-----";
 
-    /** What such a text begins with, as Latin-1. */
-    private static final List<String> UTF_16 = List.of("\u00FF\u00FE", "\u00FE\u00FF");
+    private static final String TO_PEM =
+            "convert it, a certificate with `openssl x509 -inform der -in FILE -out NEW`, a key with"
+                    + " `openssl pkey` likewise, and both of a .pfx or .p12 with `openssl pkcs12"
+                    + " -nodes -in FILE -out NEW`";
+
+    /** A line end as JSON has it, and variables with a key in them. */
+    private static final Pattern ESCAPED_LINE_END = Pattern.compile("(\\\\r)?\\\\n");
 
     /**
      * One block.
@@ -67,11 +74,16 @@ public record PemFile(Path path, List<Block> blocks) {
         if (blocks.isEmpty()) {
             throw new PemException(
                     path
-                            + (UTF_16.stream().anyMatch(text::startsWith)
-                                    ? " is in UTF-16; save it in UTF-8"
+                            + (isBinary(text)
+                                    ? " is binary, not PEM: " + TO_PEM
                                     : " is not a PEM file: it has no line -----BEGIN ...-----"));
         }
         return new PemFile(path, List.copyOf(blocks));
+    }
+
+    /** Whether a text without blocks is DER, as Windows exports certificates, or a key store. */
+    public static boolean isBinary(String text) {
+        return text.chars().anyMatch(each -> each < '\t');
     }
 
     private static String text(Path path) throws PemException {
@@ -79,9 +91,11 @@ public record PemFile(Path path, List<Block> blocks) {
             if (Files.size(path) > FILE_BYTES_MAX) {
                 throw new PemException(path + " is larger than 4 MiB: it is not a PEM file");
             }
-            return Files.readString(path, StandardCharsets.ISO_8859_1);
+            return TextFile.ascii(Files.readAllBytes(path));
         } catch (PemException e) {
             throw e;
+        } catch (CharacterCodingException e) {
+            throw new PemException(path + " " + e.getMessage(), e);
         } catch (NoSuchFileException e) {
             throw new PemException("there is no file " + path, e);
         } catch (AccessDeniedException e) {
@@ -94,7 +108,10 @@ public record PemFile(Path path, List<Block> blocks) {
     private static Block block(Path path, String label, String body) throws PemException {
         Map<String, String> headers = new HashMap<>();
         StringBuilder base64 = new StringBuilder(body.length());
-        body.lines()
+        ESCAPED_LINE_END
+                .matcher(body)
+                .replaceAll("\n")
+                .lines()
                 .forEach(
                         line -> {
                             int colon = line.indexOf(':');

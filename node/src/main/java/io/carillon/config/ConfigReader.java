@@ -61,9 +61,23 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         Fallbacks.fill(values, hostName, memory);
         CarillonConfig config = CarillonConfig.from(values, memory, problems);
         if (!problems.isEmpty()) {
+            explainBlanks(fileName, fileText, problems);
             throw problems.toException(config.log().format());
         }
         return new EffectiveConfig(config, values);
+    }
+
+    /**
+     * What looks like a key and a value is one text if the blank between them is of another kind.
+     */
+    private static void explainBlanks(String fileName, String text, Problems problems) {
+        int at = text.indexOf('\u00A0');
+        if (at >= 0) {
+            long before = text.substring(0, at).chars().filter(each -> each == '\n').count();
+            problems.add(
+                    Origin.file(fileName, (int) before + 1),
+                    "has a no-break space, as text of web pages does; type a blank in its place");
+        }
     }
 
     private void putAllButFile(List<String> sets, Values values, Problems problems) {

@@ -2,6 +2,7 @@ package io.carillon.config;
 
 import static io.carillon.config.Types.quote;
 
+import io.carillon.api.text.TextFile;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -128,7 +129,7 @@ final class YamlSource {
 
     private boolean scalar(ScalarEvent event) {
         Level level = open.peek();
-        String text = event.getValue().strip();
+        String text = TextFile.strip(event.getValue());
         if (level == null) {
             return text.isEmpty() || refuse(event, quote(text) + "; expected keys such as 'node:'");
         }

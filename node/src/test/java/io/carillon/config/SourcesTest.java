@@ -28,7 +28,7 @@ final class SourcesTest {
                                         "CARILLON_NODE_DATADIR", "/env"),
                                 "node.name=from-set")
                         .config();
-        assertEquals(new NodeConfig("from-set", Path.of("/env"), 5_000, 0), config.node());
+        assertEquals(new NodeConfig("from-set", Path.of("/env"), 0, 5_000, 0), config.node());
         assertEquals(16, config.cluster().shards());
     }
 

@@ -87,6 +87,27 @@ final class TlsIdentityTest {
         assertEquals(2, CertificateFile.read(file).size());
     }
 
+    /** As a key stands in the JSON of a cloud's console, and in variables made of that. */
+    @Test
+    void lineEndsMayBeWritten() throws Exception {
+        for (String end : new String[] {"\\n", "\\r\\n"}) {
+            Path file = folder.resolve("one-line.pem");
+            Files.writeString(file, pem("root").strip().replace("\n", end) + end);
+            assertEquals(1, CertificateFile.read(file).size());
+        }
+    }
+
+    /** As Windows exports it, and a key store. */
+    @Test
+    void aBinaryCertificateIsToBeConverted() throws Exception {
+        Path file = folder.resolve("ca.cer");
+        Files.write(file, bundle("root").getCertificate().getEncoded());
+        PemException error = assertThrows(PemException.class, () -> CertificateFile.read(file));
+        assertTrue(
+                error.getMessage().startsWith(file + " is binary, not PEM: convert it"),
+                error.getMessage());
+    }
+
     @Test
     void aKeyInPlaceOfACertificateIsExplained() throws Exception {
         Path key = key("server");

@@ -45,7 +45,9 @@ public final class Main {
                     .setParameterExceptionHandler(failures)
                     .setExecutionExceptionHandler(failures)
                     .setCaseInsensitiveEnumValuesAllowed(true)
-                    .setAbbreviatedOptionsAllowed(false);
+                    .setAbbreviatedOptionsAllowed(false)
+                    // A topic or client may be called @home: that is no file to read options from.
+                    .setExpandAtFiles(false);
             int code = line.execute(arguments);
             out.flush();
             err.flush();

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -52,9 +53,10 @@ final class PasswordInput {
         } catch (IOException e) {
             throw new Problem("standard input can't be read: " + e.getMessage());
         }
-        ByteString read = ByteString.copyFrom(TextFile.withoutMark(line.toByteArray()));
-        return read.endsWith(ByteString.copyFromUtf8("\r"))
-                ? read.substring(0, read.size() - 1)
-                : read;
+        try {
+            return ByteString.copyFrom(TextFile.secretLine(line.toByteArray()));
+        } catch (CharacterCodingException e) {
+            throw new Problem("what comes from standard input " + e.getMessage());
+        }
     }
 }

@@ -15,6 +15,11 @@ import io.carillon.api.v1.SetPasswordRequest;
 import io.carillon.api.v1.User;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.carillon.api.v1.UserServiceGrpc.UserServiceBlockingStub;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +32,8 @@ import picocli.CommandLine.ParentCommand;
         description = "Users with passwords, in the file auth.passwords.file of all nodes.")
 final class UserCommand {
     private static final int FAILED = 1;
+
+    private final Set<ChangedNode> noted = new HashSet<>();
 
     @ParentCommand Carillonctl ctl;
 
@@ -62,14 +69,10 @@ final class UserCommand {
     int add(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--scram", description = "With keys for SCRAM, too.") boolean scram) {
-        checkCanBeKept();
+        AddUserRequest.Builder user = AddUserRequest.newBuilder().setName(name).setScram(scram);
+        check(calls -> calls.addUser(user.clone().setValidateOnly(true).build()));
         return tell(
-                stub().addUser(
-                                AddUserRequest.newBuilder()
-                                        .setName(name)
-                                        .setPassword(PasswordInput.read(name))
-                                        .setScram(scram)
-                                        .build()),
+                stub().addUser(user.setPassword(PasswordInput.read(name)).build()),
                 "User " + name + " is added");
     }
 
@@ -83,14 +86,11 @@ final class UserCommand {
                             names = "--scram",
                             description = "With keys for SCRAM, also if the user had none.")
                     boolean scram) {
-        checkCanBeKept();
+        SetPasswordRequest.Builder user =
+                SetPasswordRequest.newBuilder().setName(name).setScram(scram);
+        check(calls -> calls.setPassword(user.clone().setValidateOnly(true).build()));
         return tell(
-                stub().setPassword(
-                                SetPasswordRequest.newBuilder()
-                                        .setName(name)
-                                        .setPassword(PasswordInput.read(name))
-                                        .setScram(scram)
-                                        .build()),
+                stub().setPassword(user.setPassword(PasswordInput.read(name)).build()),
                 "The password of " + name + " is changed");
     }
 
@@ -121,22 +121,37 @@ final class UserCommand {
         return good ? 0 : FAILED;
     }
 
-    /** Before anybody types a password: nodes without a file of users refuse to list them. */
-    private void checkCanBeKept() {
-        stub().listUsers(ListUsersRequest.newBuilder().setPageSize(1).build());
+    /** Says what stands in the way before anybody types a password. */
+    private void check(Function<UserServiceBlockingStub, ChangeUserResponse> question) {
+        try {
+            noteFailures(question.apply(stub()));
+        } catch (StatusRuntimeException e) {
+            // Earlier releases find all else first, and then that there is no password.
+            if (e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
+                throw e;
+            }
+        }
     }
 
     private int tell(ChangeUserResponse done, String what) {
-        int failed = 0;
-        for (ChangedNode node : done.getNodesList()) {
-            if (!node.getError().isEmpty()) {
-                failed++;
-                ctl.out().note("Not at " + node.getNode() + ": " + node.getError());
-            }
-        }
+        int failed = noteFailures(done);
         int changed = done.getNodesCount() - failed;
         ctl.out().done(done, what + (failed == 0 ? "." : " at " + changed + " nodes only."));
         return failed == 0 ? 0 : FAILED;
+    }
+
+    /** Names the nodes that can't do it, each once; returns how many. */
+    private int noteFailures(ChangeUserResponse response) {
+        int failed = 0;
+        for (ChangedNode node : response.getNodesList()) {
+            if (!node.getError().isEmpty()) {
+                failed++;
+                if (noted.add(node)) {
+                    ctl.out().note("Not at " + node.getNode() + ": " + node.getError());
+                }
+            }
+        }
+        return failed;
     }
 
     private UserServiceBlockingStub stub() {

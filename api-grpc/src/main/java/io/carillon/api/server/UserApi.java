@@ -50,7 +50,9 @@ final class UserApi extends UserServiceImplBase {
                                         + "; to change its password: carillonctl user password "
                                         + name);
                     }
-                    return change(name, hash(request.getPassword(), request.getScram()));
+                    return request.getValidateOnly()
+                            ? validate(name)
+                            : change(name, hash(request.getPassword(), request.getScram()));
                 });
     }
 
@@ -59,12 +61,15 @@ final class UserApi extends UserServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
+                    String name = request.getName();
                     boolean scram =
-                            request.getScram()
-                                    || known(request.getName()).stream()
+                            known(name).stream()
                                             .flatMap(user -> user.getHashesList().stream())
-                                            .anyMatch(hash -> hash.startsWith(SCRAM));
-                    return change(request.getName(), hash(request.getPassword(), scram));
+                                            .anyMatch(hash -> hash.startsWith(SCRAM))
+                                    || request.getScram();
+                    return request.getValidateOnly()
+                            ? validate(name)
+                            : change(name, hash(request.getPassword(), scram));
                 });
     }
 
@@ -147,8 +152,22 @@ final class UserApi extends UserServiceImplBase {
      */
     private ChangeUserResponse change(String name, List<String> hashes) throws Refused {
         SetUser question = SetUser.newBuilder().setName(name).addAllHashes(hashes).build();
-        Everywhere.Said said =
-                nodes.ask(NodeQuestion.newBuilder().setSetUser(question).build()).understood();
+        return changed(NodeQuestion.newBuilder().setSetUser(question).build());
+    }
+
+    /**
+     * Asks all nodes whether they could.
+     *
+     * @throws Refused if none could
+     */
+    private ChangeUserResponse validate(String name) throws Refused {
+        FindUsers question =
+                FindUsers.newBuilder().setName(name).setPageSize(1).setToChange(true).build();
+        return changed(NodeQuestion.newBuilder().setFindUsers(question).build());
+    }
+
+    private ChangeUserResponse changed(NodeQuestion question) throws Refused {
+        Everywhere.Said said = nodes.ask(question).understood();
         ChangeUserResponse.Builder all = ChangeUserResponse.newBuilder();
         said.answers().keySet().forEach(node -> all.addNodesBuilder().setNode(node));
         said.refusals()

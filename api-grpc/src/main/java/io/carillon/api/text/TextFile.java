@@ -1,5 +1,6 @@
 package io.carillon.api.text;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -24,7 +25,10 @@ public final class TextFile {
      * @throws WrongEncoding if it is in another encoding: the message names it
      */
     public static String read(Path file) throws IOException {
-        return decode(Files.readAllBytes(file));
+        String text = decode(Files.readAllBytes(file));
+        // As some programs for spreadsheets still end lines: it would be a single one, or a
+        // comment.
+        return text.indexOf('\n') < 0 ? text.replace('\r', '\n') : text;
     }
 
     /**
@@ -33,16 +37,27 @@ public final class TextFile {
      * @throws WrongEncoding if they are in another encoding: the message names it
      */
     public static String decode(byte[] bytes) throws WrongEncoding {
-        if (isUtf16(bytes)) {
-            throw new WrongEncoding("is in UTF-16");
-        }
+        checkNotUtf16(bytes);
         byte[] text = withoutMark(bytes);
         try {
             return UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString();
         } catch (CharacterCodingException e) {
             throw new WrongEncoding(
-                    hasControls(text) ? "is not UTF-8" : "is in Latin-1 or the like, not UTF-8");
+                    hasControls(text)
+                            ? "is binary, not text"
+                            : "is in Latin-1 or the like, not UTF-8");
         }
+    }
+
+    /**
+     * The text of bytes that mean something only where they are ASCII, as those of PEM. What stands
+     * around that may be in any encoding with the same ASCII: each byte is a character.
+     *
+     * @throws WrongEncoding if they are in UTF-16
+     */
+    public static String ascii(byte[] bytes) throws WrongEncoding {
+        checkNotUtf16(bytes);
+        return new String(bytes, ISO_8859_1);
     }
 
     /**
@@ -55,28 +70,70 @@ public final class TextFile {
         try {
             return decode(bytes).stripTrailing().getBytes(UTF_8);
         } catch (WrongEncoding e) {
-            if (hasZeros(bytes) || isMostlyAscii(bytes)) {
-                throw e;
-            }
-            int length = bytes.length;
-            while (length > 0 && (bytes[length - 1] == '\n' || bytes[length - 1] == '\r')) {
-                length--;
-            }
-            return Arrays.copyOf(bytes, length);
+            return withoutLineEnd(random(bytes, e));
         }
     }
 
+    /**
+     * The same of a line, of which each blank counts.
+     *
+     * @throws WrongEncoding if it is text in another encoding
+     */
+    public static byte[] secretLine(byte[] line) throws WrongEncoding {
+        try {
+            decode(line);
+        } catch (WrongEncoding e) {
+            random(line, e);
+        }
+        return withoutLineEnd(withoutMark(line));
+    }
+
+    /** The bytes, unless they look like text in another encoding. */
+    private static byte[] random(byte[] bytes, WrongEncoding cause) throws WrongEncoding {
+        if (hasZeros(bytes) || isMostlyAscii(bytes)) {
+            throw cause;
+        }
+        return bytes;
+    }
+
+    private static byte[] withoutLineEnd(byte[] bytes) {
+        int length = bytes.length;
+        while (length > 0 && (bytes[length - 1] == '\n' || bytes[length - 1] == '\r')) {
+            length--;
+        }
+        return Arrays.copyOf(bytes, length);
+    }
+
     /** The same without a byte order mark of UTF-8. */
-    public static byte[] withoutMark(byte[] bytes) {
+    private static byte[] withoutMark(byte[] bytes) {
         return bytes.length >= MARK.length
                         && Arrays.equals(bytes, 0, MARK.length, MARK, 0, MARK.length)
                 ? Arrays.copyOfRange(bytes, MARK.length, bytes.length)
                 : bytes;
     }
 
-    private static boolean isUtf16(byte[] bytes) {
+    /** The text without blanks around it, also without no-break ones, as web pages have them. */
+    public static String strip(String text) {
+        int from = 0;
+        int to = text.length();
+        while (from < to && isBlank(text.charAt(from))) {
+            from++;
+        }
+        while (from < to && isBlank(text.charAt(to - 1))) {
+            to--;
+        }
+        return text.substring(from, to);
+    }
+
+    private static boolean isBlank(char each) {
+        return Character.isWhitespace(each) || Character.isSpaceChar(each);
+    }
+
+    private static void checkNotUtf16(byte[] bytes) throws WrongEncoding {
         int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
-        return mark == 0xFEFF || mark == 0xFFFE || hasZeros(bytes);
+        if (mark == 0xFEFF || mark == 0xFFFE || hasZeros(bytes)) {
+            throw new WrongEncoding("is in UTF-16");
+        }
     }
 
     /** True if every other byte is mostly zero: UTF-16 of a Western text has that. */

@@ -92,6 +92,15 @@ final class CommandLineTest {
         assertTrue(err.contains("there are plant"), err);
     }
 
+    /** Also where there is a file of that name. */
+    @Test
+    void anArgumentWithAnAtSignIsText() throws IOException {
+        Path file = Files.writeString(home.resolve("names"), "plant");
+        assertEquals(0, run("context", "set", "@" + file, "-a", "lab:1"), err);
+        assertEquals(0, run("context", "list"));
+        assertTrue(out.contains("@" + file), out);
+    }
+
     /** They are used from any folder later. */
     @Test
     void contextsHaveWholePaths() throws IOException {

@@ -1,79 +1,151 @@
 package io.carillon.api.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.api.v1.ListUsersRequest;
-import io.carillon.api.v1.ListUsersResponse;
+import io.carillon.api.v1.AddUserRequest;
+import io.carillon.api.v1.ChangeUserResponse;
+import io.carillon.api.v1.SetPasswordRequest;
 import io.carillon.api.v1.UserServiceGrpc.UserServiceImplBase;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/** When a password is asked for, and when not. */
 final class UserCommandTest {
+    private static final InputStream NOBODY =
+            new InputStream() {
+                @Override
+                public int read() {
+                    throw new AssertionError("a password is read");
+                }
+            };
+
     private final InputStream input = System.in;
+    private final Node node = new Node();
+    private Server server;
 
-    @AfterEach
-    void giveInputBack() {
-        System.setIn(input);
-    }
-
-    /** A node that has no file of users. */
+    /** One that may refuse, or be of a release that knows no questions before the password. */
     private static final class Node extends UserServiceImplBase {
+        final List<String> passwords = new ArrayList<>();
+        ChangeUserResponse answer = ChangeUserResponse.getDefaultInstance();
+        Status refusal = Status.OK;
+
         @Override
-        public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> caller) {
-            caller.onError(
-                    Status.FAILED_PRECONDITION
-                            .withDescription("set auth.passwords.file")
-                            .asRuntimeException());
+        public void addUser(AddUserRequest request, StreamObserver<ChangeUserResponse> caller) {
+            answer(request.getValidateOnly(), request.getPassword().toStringUtf8(), caller);
+        }
+
+        @Override
+        public void setPassword(
+                SetPasswordRequest request, StreamObserver<ChangeUserResponse> caller) {
+            answer(request.getValidateOnly(), request.getPassword().toStringUtf8(), caller);
+        }
+
+        private void answer(
+                boolean validate, String password, StreamObserver<ChangeUserResponse> caller) {
+            if (validate && !refusal.isOk()) {
+                caller.onError(refusal.asRuntimeException());
+                return;
+            }
+            if (!validate) {
+                passwords.add(password);
+            }
+            caller.onNext(answer);
+            caller.onCompleted();
         }
     }
 
-    @Test
-    void asksForNoPasswordThatCannotBeKept() throws IOException {
-        Server server =
+    @BeforeEach
+    void start() throws IOException {
+        server =
                 NettyServerBuilder.forAddress(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                                 InsecureServerCredentials.create())
-                        .addService(new Node())
+                        .addService(node)
                         .build()
                         .start();
+    }
+
+    @AfterEach
+    void stop() {
+        System.setIn(input);
+        server.shutdownNow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"add", "password"})
+    void whatStandsInTheWayIsSaidBeforeThePassword(String verb) {
+        node.refusal = Status.FAILED_PRECONDITION.withDescription("users can't be replaced");
+        System.setIn(NOBODY);
+        assertEquals("1 carillonctl: users can't be replaced\n", run(verb));
+    }
+
+    @Test
+    void aNodeThatCannotIsNamedOnce() {
+        ChangeUserResponse.Builder two = ChangeUserResponse.newBuilder();
+        two.addNodesBuilder().setNode("n1");
+        two.addNodesBuilder().setNode("n2").setError("it is away");
+        node.answer = two.build();
+        type("pencil\r\n");
+        assertEquals("1 Not at n2: it is away\nUser ann is added at 1 nodes only.\n", run("add"));
+        assertEquals(List.of("pencil"), node.passwords);
+    }
+
+    @Test
+    void earlierReleasesMissThePassword() {
+        node.refusal = Status.INVALID_ARGUMENT.withDescription("the password is empty");
+        type("\uFEFF pencil \n");
+        assertEquals("0 The password of ann is changed.\n", run("password"));
+        assertEquals(List.of(" pencil "), node.passwords);
+    }
+
+    /** As PowerShell writes files. */
+    @Test
+    void aPasswordInUtf16IsRefused() {
         System.setIn(
-                new InputStream() {
-                    @Override
-                    public int read() {
-                        throw new AssertionError("a password is read");
-                    }
-                });
-        try {
-            for (String verb : new String[] {"add", "password"}) {
-                StringWriter said = new StringWriter();
-                int code =
-                        Main.run(
-                                Map.of("CARILLONCTL_TOKEN", "token"),
-                                new PrintWriter(said),
-                                new PrintWriter(said),
-                                "user",
-                                verb,
-                                "ann",
-                                "-a",
-                                "127.0.0.1:" + server.getPort());
-                assertEquals(1, code, said.toString());
-                assertTrue(said.toString().contains("set auth.passwords.file"), said.toString());
-            }
-        } finally {
-            server.shutdownNow();
-        }
+                new ByteArrayInputStream("\uFEFFpencil\r\n".getBytes(StandardCharsets.UTF_16LE)));
+        assertEquals(
+                "1 carillonctl: what comes from standard input is in UTF-16; save it in UTF-8\n",
+                run("add"));
+        assertEquals(List.of(), node.passwords);
+    }
+
+    private static void type(String text) {
+        System.setIn(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** The exit code, and what is said. */
+    private String run(String verb) {
+        StringWriter said = new StringWriter();
+        PrintWriter writer = new PrintWriter(said, true);
+        int code =
+                Main.run(
+                        Map.of("CARILLONCTL_TOKEN", "token"),
+                        writer,
+                        writer,
+                        "user",
+                        verb,
+                        "ann",
+                        "-a",
+                        "127.0.0.1:" + server.getPort());
+        return code + " " + said;
     }
 }

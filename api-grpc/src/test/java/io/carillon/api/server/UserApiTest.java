@@ -26,6 +26,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -43,6 +44,9 @@ final class UserApiTest {
         final Map<String, Map<String, List<String>>> users =
                 new ConcurrentHashMap<>(Map.of("n1", new TreeMap<>(), "n2", new TreeMap<>()));
 
+        /** Who can't change its file. */
+        final Set<String> readOnly = ConcurrentHashMap.newKeySet();
+
         @Override
         public String self() {
             return "n1";
@@ -59,6 +63,9 @@ final class UserApiTest {
             Map<String, List<String>> here = users.get(node);
             if (here == null) {
                 throw new Refused(Code.UNAVAILABLE, node + " is away");
+            }
+            if (question.getFindUsers().getToChange() && readOnly.contains(node)) {
+                throw new Refused(Code.FAILED_PRECONDITION, node + " is read-only");
             }
             NodeAnswer.Builder answer = NodeAnswer.newBuilder();
             return switch (question.getQuestionCase()) {
@@ -135,6 +142,33 @@ final class UserApiTest {
         nodes.users.get("n2").put("bob", List.of("bcrypt"));
         assertEquals(List.of("", ""), errors(call(api::removeUser, remove)));
         assertEquals(Map.of(), nodes.users.get("n2"));
+    }
+
+    /** So that nobody types a password that can't be kept. */
+    @Test
+    void whoAsksFirstChangesNothing() {
+        AddUserRequest add =
+                AddUserRequest.newBuilder().setName("ann").setValidateOnly(true).build();
+        assertEquals(List.of("", ""), errors(call(api::addUser, add)));
+        nodes.readOnly.add("n2");
+        assertEquals(List.of("", "n2 is read-only"), errors(call(api::addUser, add)));
+        nodes.readOnly.add("n1");
+        assertEquals(Status.Code.FAILED_PRECONDITION, refusal(api::addUser, add));
+        assertEquals(Map.of("n1", Map.of(), "n2", Map.of()), nodes.users);
+
+        SetPasswordRequest password =
+                SetPasswordRequest.newBuilder()
+                        .setName("ann")
+                        .setScram(true)
+                        .setValidateOnly(true)
+                        .build();
+        assertEquals(Status.Code.NOT_FOUND, refusal(api::setPassword, password));
+        nodes.users.get("n2").put("ann", List.of("bcrypt"));
+        assertEquals(Status.Code.ALREADY_EXISTS, refusal(api::addUser, add));
+        assertEquals(Status.Code.FAILED_PRECONDITION, refusal(api::setPassword, password));
+        nodes.readOnly.clear();
+        assertEquals(List.of("", ""), errors(call(api::setPassword, password)));
+        assertEquals(Map.of(), nodes.users.get("n1"));
     }
 
     @Test

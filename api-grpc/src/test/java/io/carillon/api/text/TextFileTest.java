@@ -37,6 +37,13 @@ final class TextFileTest {
         assertEquals(text, TextFile.read(Files.writeString(file, MARK + text)));
     }
 
+    /** A file that begins with a comment would be nothing else. */
+    @Test
+    void linesOfOldMacsAreLines(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("users"), "# pumps\rann:x\r");
+        assertEquals("# pumps\nann:x\n", TextFile.read(file));
+    }
+
     static Stream<Arguments> others() {
         Charset windows = Charset.forName("windows-1252");
         return Stream.of(
@@ -86,6 +93,26 @@ final class TextFileTest {
             withLineEnd[32] = '\n';
             assertArrayEquals(secret, TextFile.secret(withLineEnd));
         }
+    }
+
+    /** Somebody who asks for a password takes it as it was typed. */
+    @Test
+    void blanksOfALineCount() throws IOException {
+        assertArrayEquals(
+                " s3cret \t".getBytes(UTF_8), TextFile.secretLine(" s3cret \t\r".getBytes(UTF_8)));
+        byte[] random = {(byte) 0xFF, 1, 2, (byte) 0x80, ' '};
+        assertArrayEquals(random, TextFile.secretLine(random));
+        assertTrue(message(() -> TextFile.secretLine("ann\r".getBytes(UTF_16))).contains("UTF-16"));
+        assertTrue(
+                message(() -> TextFile.secretLine("grün".getBytes(ISO_8859_1)))
+                        .contains("Latin-1"));
+    }
+
+    /** What stands around PEM was written by somebody else. */
+    @Test
+    void onlyAsciiCounts() throws IOException {
+        assertEquals("Zoë BEGIN", TextFile.ascii("Zoë BEGIN".getBytes(ISO_8859_1)));
+        assertTrue(message(() -> TextFile.ascii("BEGIN".getBytes(UTF_16LE))).contains("UTF-16"));
     }
 
     @Test

@@ -32,6 +32,9 @@ public record UserAnswers(Optional<PasswordFile> passwords) {
     }
 
     public UsersHere find(FindUsers question) throws Refused {
+        if (question.getToChange()) {
+            checkChange(question.getName());
+        }
         Glob pattern = new Glob(question.getPattern());
         List<User> found =
                 question.getName().isEmpty()
@@ -51,6 +54,14 @@ public record UserAnswers(Optional<PasswordFile> passwords) {
                                         .setName(user.name())
                                         .addAllHashes(user.kinds()));
         return page.build();
+    }
+
+    private void checkChange(String user) throws Refused {
+        try {
+            file().checkChange(user);
+        } catch (PasswordFileException e) {
+            throw new Refused(Code.FAILED_PRECONDITION, e.getMessage());
+        }
     }
 
     public void set(SetUser question) throws Refused {

@@ -13,6 +13,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,12 +86,13 @@ public final class AclFile implements Authorizer {
 
     private static Rules read(Path path) throws AclException {
         String name = String.valueOf(path.getFileName());
+        String lower = name.toLowerCase(Locale.ROOT);
         String text = text(path);
         if (text.isBlank()) {
             throw new AclException(
                     path + " is empty, which would forbid everything; write at least one rule");
         }
-        return name.endsWith(".yaml") || name.endsWith(".yml")
+        return lower.endsWith(".yaml") || lower.endsWith(".yml")
                 ? YamlFile.read(name, text)
                 : MosquittoFile.read(name, text);
     }

@@ -1,5 +1,6 @@
 package io.carillon.auth.acl;
 
+import io.carillon.api.text.TextFile;
 import io.carillon.mqtt.packet.InvalidTopic;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.Map;
  * {@code pattern ...} for everybody, with {@code %u} and {@code %c}. Source: mosquitto.conf(5).
  */
 final class MosquittoFile {
+    /** Also no-break ones, as web pages have them. */
+    private static final String BLANKS = "[\\s\\h]+";
+
     private final Faults faults;
     private final List<Rule> rules = new ArrayList<>();
     private Who who = Who.ANONYMOUS;
@@ -28,7 +32,7 @@ final class MosquittoFile {
         MosquittoFile reader = new MosquittoFile(file);
         int number = 0;
         for (String line : (Iterable<String>) text.lines()::iterator) {
-            reader.line(++number, line.strip());
+            reader.line(++number, TextFile.strip(line));
         }
         if (!reader.faults.isEmpty()) {
             throw reader.faults.toException();
@@ -40,7 +44,7 @@ final class MosquittoFile {
         if (line.isEmpty() || line.startsWith("#")) {
             return;
         }
-        String[] words = line.split("\\s+", 2);
+        String[] words = line.split(BLANKS, 2);
         String rest = words.length > 1 ? words[1] : "";
         switch (words[0]) {
             case "user" -> {
@@ -67,7 +71,7 @@ final class MosquittoFile {
             return;
         }
         // What stands alone is a filter; a filter may hold spaces behind the access.
-        String[] words = rest.split("\\s+", 2);
+        String[] words = rest.split(BLANKS, 2);
         String access = words.length > 1 ? words[0] : "readwrite";
         String text = words.length > 1 ? words[1] : rest;
         boolean deny = access.equals("deny");

@@ -1,5 +1,6 @@
 package io.carillon.auth.acl;
 
+import io.carillon.api.text.TextFile;
 import io.carillon.auth.acl.Yaml.Fields;
 import io.carillon.auth.acl.Yaml.Items;
 import io.carillon.auth.acl.Yaml.Text;
@@ -88,13 +89,17 @@ final class YamlParts {
             throw new Unwanted(event, "this is too deep: a rule has names and lists of names");
         }
         return switch (event.getEventId()) {
-            case Scalar -> new Text(line(event), ((ScalarEvent) event).getValue());
+            case Scalar -> new Text(line(event), text((ScalarEvent) event));
             case SequenceStart -> items(event, depth);
             case MappingStart -> fields(event, depth);
             default ->
                     throw new Unwanted(
                             event, "anchors and aliases (&, *) are not supported; use a group");
         };
+    }
+
+    private static String text(ScalarEvent event) {
+        return event.isPlain() ? TextFile.strip(event.getValue()) : event.getValue();
     }
 
     private Items items(Event start, int depth) {

@@ -14,7 +14,6 @@ import io.carillon.pem.PemFile;
 import io.carillon.pem.PublicKeys;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
@@ -34,15 +33,17 @@ final class KeyReader {
     /** Public keys of a file: a JSON Web Key Set, or PEM. */
     static TrustedKeys publicKeys(Path file) throws AuthException {
         byte[] bytes = read(file);
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        if (!text.contains("-----BEGIN ")) { // PEM is ASCII, whatever stands around it
-            try {
-                text = TextFile.decode(bytes);
-            } catch (CharacterCodingException e) {
-                throw new AuthException(file + " " + e.getMessage(), e);
-            }
+        try {
+            String text = TextFile.ascii(bytes);
+            return parse(isPem(text) ? text : TextFile.decode(bytes), file.toString());
+        } catch (CharacterCodingException e) {
+            throw new AuthException(file + " " + e.getMessage(), e);
         }
-        return parse(text, file.toString());
+    }
+
+    /** Whether it holds PEM, or what has to be made PEM of. */
+    private static boolean isPem(String text) {
+        return text.contains("-----BEGIN ") || PemFile.isBinary(text);
     }
 
     /** The keys of such a file's text. */
@@ -124,7 +125,7 @@ final class KeyReader {
     }
 
     private static TrustedKeys pem(String text, String source) throws AuthException {
-        if (!text.contains("-----BEGIN ")) {
+        if (!isPem(text)) {
             throw new AuthException(
                     source
                             + " holds neither a set of keys (JWKS) nor a line -----BEGIN PUBLIC"

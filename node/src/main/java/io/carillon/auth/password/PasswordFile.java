@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -117,6 +118,22 @@ public final class PasswordFile {
         return known;
     }
 
+    /**
+     * Finds out whether {@link #set} would succeed: before somebody types a password. Blocks on the
+     * disk.
+     *
+     * @throws PasswordFileException if it would not
+     */
+    public synchronized void checkChange(String user) throws PasswordFileException {
+        PasswordLine.checkUser(user);
+        parse(read());
+        try {
+            Files.delete(newFile(path.toRealPath()));
+        } catch (IOException e) {
+            throw notReplaced(e);
+        }
+    }
+
     private void use(Users next) {
         users = next;
         listeners.forEach(Runnable::run);
@@ -154,7 +171,7 @@ public final class PasswordFile {
     private void write(String text) throws PasswordFileException {
         try {
             Path file = path.toRealPath();
-            Path next = Files.createTempFile(file.getParent(), file.getFileName() + ".", ".new");
+            Path next = newFile(file);
             try {
                 Files.setPosixFilePermissions(next, Files.getPosixFilePermissions(file));
                 try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
@@ -169,9 +186,29 @@ public final class PasswordFile {
                 Files.deleteIfExists(next);
             }
         } catch (IOException e) {
-            throw new PasswordFileException(
-                    "%s can't be replaced (%s): the broker needs to write to its folder. Is it a mounted secret? Then change it where it comes from"
-                            .formatted(path, e));
+            throw notReplaced(e);
         }
+    }
+
+    /** An empty file beside the old one, unless that is not to be changed. */
+    private static Path newFile(Path old) throws IOException {
+        if (!Files.isWritable(old)) {
+            throw new AccessDeniedException(old.toString());
+        }
+        return Files.createTempFile(old.getParent(), old.getFileName() + ".", ".new");
+    }
+
+    private PasswordFileException notReplaced(IOException cause) {
+        return new PasswordFileException(
+                "%s can't be replaced (%s): let the broker's user write to it and to its folder. Is it a mounted secret? Then change it where it comes from"
+                        .formatted(path, reason(cause)));
+    }
+
+    private static String reason(IOException cause) {
+        if (cause instanceof AccessDeniedException) {
+            return "permission denied";
+        }
+        String reason = cause instanceof FileSystemException known ? known.getReason() : null;
+        return reason == null ? cause.toString() : reason;
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.auth.password;
 
+import io.carillon.api.text.TextFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +24,7 @@ record PasswordLine(String user, String hash) {
      * @throws PasswordFileException if it is neither
      */
     static @Nullable PasswordLine parse(String line) throws PasswordFileException {
-        String text = line.strip();
+        String text = TextFile.strip(line);
         if (text.isEmpty() || text.startsWith("#")) {
             return null;
         }
@@ -32,9 +33,9 @@ record PasswordLine(String user, String hash) {
             throw new PasswordFileException(
                     "expected USER:HASH, and there is no colon; remove the line, or put # before it");
         }
-        String user = text.substring(0, colon).strip();
+        String user = TextFile.strip(text.substring(0, colon));
         checkUser(user);
-        return new PasswordLine(user, hash(text.substring(colon + 1).strip()));
+        return new PasswordLine(user, hash(TextFile.strip(text.substring(colon + 1))));
     }
 
     /** SCRAM keys are the only ones with colons of their own. */
@@ -45,7 +46,7 @@ record PasswordLine(String user, String hash) {
 
     private static boolean isOf(String line, String user) {
         int colon = line.indexOf(':');
-        return colon >= 0 && line.substring(0, colon).strip().equals(user);
+        return colon >= 0 && TextFile.strip(line.substring(0, colon)).equals(user);
     }
 
     /**

@@ -1,9 +1,10 @@
 package io.carillon.node.cluster;
 
+import io.carillon.api.text.TextFile;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ownership.intent.Intention;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * What an operator asks of the cluster by files in the data directory of a node: {@code leave},
@@ -134,11 +134,9 @@ public record Requests(Path dir) {
             if (Files.size(goneFile()) > GONE_BYTES_MAX) {
                 throw new IOException(goneFile() + " is longer than a list of nodes can be");
             }
-            try (Stream<String> lines = Files.lines(goneFile())) {
-                return lines.toList();
-            } catch (UncheckedIOException e) {
-                throw new IOException(goneFile() + " is no text: " + e.getMessage(), e);
-            }
+            return TextFile.read(goneFile()).lines().toList();
+        } catch (CharacterCodingException e) {
+            throw new IOException(goneFile() + " " + e.getMessage(), e);
         } catch (NoSuchFileException e) {
             return List.of();
         }

@@ -77,11 +77,26 @@ final class AclFileTest {
     @CsvSource({
         "acl,      '# rules\\r\\nuser ann \\r\\ntopic write a \\r\\n'",
         "acl,      'user ann\\r\\ntopic write a'",
-        "acl.yaml, 'rules:\\r\\n  - {allow: publish, user: ann, topics: a}  \\r\\n'"
+        "acl.yaml, 'rules:\\r\\n  - {allow: publish, user: ann, topics: a}  \\r\\n'",
+        "ACL.YML,  'rules:\\r\\n  - {allow: publish, user: ann, topics: a}  \\r\\n'"
     })
     void filesOfWindows(String name, String text) throws Exception {
         String content = "\uFEFF" + text.translateEscapes();
         assertTrue(mayPublish(AclFile.open(Files.writeString(folder.resolve(name), content)), "a"));
+    }
+
+    /** As in text that was copied from a web page: a rule that denies must not vanish by that. */
+    @ParameterizedTest
+    @CsvSource({
+        "acl,      'user ann\\ntopic write #\\ntopic deny\u00A0b\u00A0\\n'",
+        "acl,      'user\u00A0ann\\ntopic\u00A0write #\\ntopic\u00A0deny b\\n'",
+        "acl.yaml, 'rules:\\n- {allow: all, topics: \"#\"}\\n- user: ann\u00A0\\n  deny: all\\n  topics: b\u00A0\\n'"
+    })
+    void blanksMayBeNoBreakOnes(String name, String text) throws Exception {
+        Path path = Files.writeString(folder.resolve(name), text.translateEscapes());
+        AclFile file = AclFile.open(path);
+        assertTrue(mayPublish(file, "a"));
+        assertFalse(mayPublish(file, "b"));
     }
 
     /** By that the log warns where nobody can log in as a user. */

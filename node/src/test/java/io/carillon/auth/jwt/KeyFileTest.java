@@ -11,6 +11,7 @@ import io.carillon.testing.TokenIssuer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,5 +46,21 @@ final class KeyFileTest {
         String cause =
                 assertThrows(AuthException.class, () -> KeyReader.secret(file, 32)).getMessage();
         assertTrue(cause.contains("s is in UTF-16; save it in UTF-8"), cause);
+        for (String text : List.of(TokenIssuer.keySet(TokenIssuer.es256("k")), "-----BEGIN ")) {
+            Files.writeString(file, text, StandardCharsets.UTF_16LE);
+            assertEquals(file + " is in UTF-16; save it in UTF-8", refusal(file));
+        }
+    }
+
+    /** As {@code openssl pkey -pubout -outform der} writes it. */
+    @Test
+    void aBinaryKeyIsToBeConverted() throws Exception {
+        byte[] der = TokenIssuer.es256("k").key().toECKey().toPublicKey().getEncoded();
+        String cause = refusal(Files.write(folder.resolve("key.der"), der));
+        assertTrue(cause.contains("key.der is binary, not PEM: convert it"), cause);
+    }
+
+    private static String refusal(Path file) {
+        return assertThrows(AuthException.class, () -> KeyReader.publicKeys(file)).getMessage();
     }
 }

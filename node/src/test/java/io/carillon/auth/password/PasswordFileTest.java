@@ -104,6 +104,38 @@ final class PasswordFileTest {
         assertTrue(cause.contains("can't be replaced") && cause.contains("secret"), cause);
         assertEquals("ann:" + CHEAP, Files.readString(path));
         assertTrue(file.users().find("ann").orElseThrow().hasHashes(List.of(CHEAP)));
+        assertEquals(cause, whyNoChange(file, "ann"));
+    }
+
+    /** As it is asked before somebody types a password. */
+    @Test
+    void whetherAUserCanBeChangedIsKnownBefore() throws Exception {
+        Path path = write("ann:" + CHEAP);
+        PasswordFile file = PasswordFile.open(path);
+        assertEquals("", whyNoChange(file, "ann"));
+        assertEquals("", whyNoChange(file, "bob"));
+        assertTrue(whyNoChange(file, "b:ob").contains("no colon"));
+        try (Stream<Path> left = Files.list(folder)) {
+            assertEquals(List.of(path), left.toList());
+        }
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("r--------"));
+        // Root may write to it nevertheless.
+        String cause = whyNoChange(file, "ann");
+        assertEquals(Files.isWritable(path), cause.isEmpty(), cause);
+        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+        write("ann:" + CHEAP + "\nbob");
+        assertTrue(whyNoChange(file, "ann").contains("line 2: "));
+        Files.delete(path);
+        assertTrue(whyNoChange(file, "ann").contains("there is no file " + path));
+    }
+
+    private static String whyNoChange(PasswordFile file, String user) {
+        try {
+            file.checkChange(user);
+            return "";
+        } catch (PasswordFileException e) {
+            return e.getMessage();
+        }
     }
 
     @ParameterizedTest
@@ -137,7 +169,15 @@ final class PasswordFileTest {
 
     /** Whoever comes from Mosquitto has files that people have edited. */
     @ParameterizedTest
-    @ValueSource(strings = {"ann : %s", " ann:%s ", "ann:%s:", "ann:%s:1000:x", "ann\t:\t%s\r"})
+    @ValueSource(
+            strings = {
+                "ann : %s",
+                " ann:%s ",
+                "ann:%s:",
+                "ann:%s:1000:x",
+                "ann\t:\t%s\r",
+                "ann\u00A0:%s\u00A0"
+            })
     void whatMosquittoTakesIsTaken(String line) throws Exception {
         PasswordFile file = PasswordFile.open(write(line.formatted(CHEAP) + "\nbob:" + CHEAP));
         assertTrue(file.users().find("ann").orElseThrow().hasHashes(List.of(CHEAP)));

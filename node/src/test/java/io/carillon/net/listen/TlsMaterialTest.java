@@ -40,7 +40,7 @@ final class TlsMaterialTest {
                 StandardCopyOption.REPLACE_EXISTING);
         assertRefused(
                 folder.resolve("server.pem")
-                        + " holds no certificate; are certificate and key mixed up?");
+                        + " holds no certificate but PRIVATE KEY; are certificate and key mixed up?");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ownership.intent.Intention;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -36,6 +37,16 @@ class RequestsTest {
         assertEquals(gone("node-4", "node-5"), requests.read());
         requests.addGone(Set.of(new NodeId("node-6"), new NodeId("node-4")));
         assertEquals(gone("node-4", "node-5", "node-6"), requests.read());
+    }
+
+    @Test
+    void theFileIsReadAsEditorsSaveIt() throws IOException {
+        Path file = dir.resolve("gone");
+        Files.writeString(file, "\uFEFFnode-4\r\nnode-5 \r\n");
+        assertEquals(gone("node-4", "node-5"), new Requests(dir).read());
+        Files.writeString(file, "node-4\r\n", StandardCharsets.UTF_16);
+        IOException e = assertThrows(IOException.class, () -> new Requests(dir).read());
+        assertEquals(file + " is in UTF-16; save it in UTF-8", e.getMessage());
     }
 
     /** What people wrote beside them stays; an empty file would say nothing. */
