@@ -71,11 +71,10 @@
     <errorprone.moduleOptions/>
     <google-java-format.version>1.36.1</google-java-format.version>
 
-    <!-- What the launchers pass to Java too; the tests add leak detection and a heap limit. -->
+    <!-- What the launchers pass to Java too, and a heap limit. -->
     <carillon.test.jvmArgs>--enable-native-access=ALL-UNNAMED
       --sun-misc-unsafe-memory-access=allow
       -XX:+UseCompactObjectHeaders
-      -Dio.netty.leakDetection.level=paranoid
       ${carillon.test.compiler}
       -Xmx1500m</carillon.test.jvmArgs>
     <!-- Short lives: Java's second compiler, and hooks that only fuzzing needs, cost more than they bring. -->
@@ -614,9 +613,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${carillon.test.jvmArgs}</argLine>
-          <!-- Most tests need one core; whoever builds has two. -->
-          <forkCount>2</forkCount>
+          <!-- Every buffer is watched; those of *IT are in nodes, which watch them by themselves. -->
+          <argLine>${carillon.test.jvmArgs} -Dio.netty.leakDetection.level=paranoid</argLine>
+          <!-- Many tests wait more than they compute: two cores take four. -->
+          <forkCount>4</forkCount>
           <!-- So that -Dtest=NAME may be given for all modules at once. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <excludedGroups>${tests.leftOut}</excludedGroups>

@@ -17,6 +17,8 @@ node:
   #name: node-1
   # Folder of sessions, queues and retained messages; made if it isn't there
   #dataDir: ./data
+  # How long a node that stops or is drained lets clients in while load balancers notice that it is not ready; part of node.shutdownTimeout
+  #shutdownDelay: 0
   # Longest time from SIGTERM to the end of the process
   #shutdownTimeout: 30s
   # Threads that serve connections; 0: one for each processor

@@ -2,6 +2,7 @@ package io.carillon.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.carillon.address.AddressGroups;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.net.InetAddress;
@@ -39,7 +40,6 @@ public final class FailedAttempts {
     /** How often the limit is free to a user at all addresses. */
     private static final int EVERYWHERE = 10;
 
-    private static final int IPV6_NETWORK_BYTES = 8;
     private static final byte[] ANY = {};
 
     /** The clients whose failures a cell counts. */
@@ -67,6 +67,7 @@ public final class FailedAttempts {
     }
 
     private final AtomicLongArray forgottenAt = new AtomicLongArray(CELLS);
+    private final AddressGroups groups;
     private final KeyedHash keyed;
     private final SecretFingerprints wrong;
     private final SecretFingerprints right;
@@ -79,14 +80,22 @@ public final class FailedAttempts {
      * Nobody has failed yet.
      *
      * @param perMinute how many a user may have from one address
+     * @param groups which addresses count as one
      * @param clock nanoseconds that begin at 0 and only grow
      * @param heldOff counts who was
      */
-    public FailedAttempts(int perMinute, LongSupplier clock, LongAdder heldOff) {
-        this(perMinute, clock, heldOff, new KeyedHash());
+    public FailedAttempts(
+            int perMinute, AddressGroups groups, LongSupplier clock, LongAdder heldOff) {
+        this(perMinute, groups, clock, heldOff, new KeyedHash());
     }
 
-    FailedAttempts(int perMinute, LongSupplier clock, LongAdder heldOff, KeyedHash keyed) {
+    FailedAttempts(
+            int perMinute,
+            AddressGroups groups,
+            LongSupplier clock,
+            LongAdder heldOff,
+            KeyedHash keyed) {
+        this.groups = groups;
         this.keyed = keyed;
         this.costNanos = FORGOTTEN_NANOS / perMinute;
         this.mistakeNanos = FORGOTTEN_NANOS / Math.max(1, perMinute / 3);
@@ -215,13 +224,11 @@ public final class FailedAttempts {
         return ByteBuffer.wrap(keyed.of(parts)).getInt() & (CELLS - 1);
     }
 
-    /** A host; of IPv6 its network, since each host has more addresses than there are cells. */
-    private static byte[] bytes(SocketAddress address) {
+    /** Those that count as one with a client's. */
+    private byte[] bytes(SocketAddress address) {
         InetAddress host = address instanceof InetSocketAddress inet ? inet.getAddress() : null;
-        if (host == null) {
-            return address.toString().getBytes(UTF_8);
-        }
-        byte[] bytes = host.getAddress();
-        return bytes.length > IPV6_NETWORK_BYTES ? Arrays.copyOf(bytes, IPV6_NETWORK_BYTES) : bytes;
+        return host == null
+                ? address.toString().getBytes(UTF_8)
+                : groups.of(host).address().getAddress();
     }
 }

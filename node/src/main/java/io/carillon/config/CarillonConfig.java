@@ -49,7 +49,7 @@ public record CarillonConfig(
     static CarillonConfig from(Values values, MemoryBudget memory, Problems problems) {
         StorageConfig storage = StorageConfig.from(values);
         return new CarillonConfig(
-                NodeConfig.from(values),
+                NodeConfig.from(values, problems),
                 ListenerKeys.from(values, problems),
                 AuthConfig.from(values, problems),
                 AclConfig.from(values, problems),

@@ -141,11 +141,13 @@ final class ClusterKeys {
                     values.origin(FOUNDERS.path()),
                     "cluster.founders: name all " + size + " (cluster.size) of them once, or none");
         }
-        if (values.get(DRAIN_TIMEOUT) >= values.get(NodeConfig.SHUTDOWN_TIMEOUT)) {
+        long delayMillis = values.get(NodeConfig.SHUTDOWN_DELAY);
+        if (delayMillis + values.get(DRAIN_TIMEOUT) >= values.get(NodeConfig.SHUTDOWN_TIMEOUT)) {
             problems.add(
                     values.origin(DRAIN_TIMEOUT.path()),
-                    "cluster.drainTimeout has to be shorter than node.shutdownTimeout, which ends"
-                            + " the process");
+                    "cluster.drainTimeout"
+                            + (delayMillis > 0 ? " and node.shutdownDelay together have" : " has")
+                            + " to be shorter than node.shutdownTimeout, which ends the process");
         }
         AddressConfig.check(values, problems);
         DiscoveryKeys.check(values, problems);

@@ -31,6 +31,7 @@ import io.carillon.metrics.BrokerMetrics;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.Listeners;
+import io.carillon.net.listen.PortGuard;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
 import io.carillon.topic.Lanes;
@@ -40,12 +41,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Wires what answers the admin API for this node.
  *
+ * @param refusals connections that were closed since there were too many
  * @param listeners null until they are open
  */
 record AdminApi(
@@ -54,6 +57,7 @@ record AdminApi(
         ConnectionFactory connections,
         BrokerMetrics metrics,
         AdminCounts counts,
+        LongAdder refusals,
         Map<String, BridgeState> bridges,
         Supplier<@Nullable Listeners> listeners) {
 
@@ -68,7 +72,10 @@ record AdminApi(
         NodeControl control = new NodeControl(name(), answers(), core.ground().others(), feeds);
         try {
             return AdminServer.start(
-                    Limits.admin(config.admin(), config.node().dataDir()), control, counts);
+                    Limits.admin(config.admin(), config.node().dataDir()),
+                    control,
+                    counts,
+                    new PortGuard("admin.bind", refusals));
         } catch (PemException e) {
             throw new StartException("the admin API can't use admin.tls: " + e.getMessage());
         } catch (IOException e) {

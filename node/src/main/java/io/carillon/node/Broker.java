@@ -93,7 +93,8 @@ public final class Broker implements AutoCloseable {
     }
 
     private Listeners wire(LongSupplier logLinesLost) throws ListenException, StartException {
-        Core core = Core.start(config, parts);
+        ListenCounts listenCounts = new ListenCounts();
+        Core core = Core.start(config, parts, listenCounts.refusals());
         stored = core.stored().toString();
         Ground ground = core.ground();
         IoLoops ioLoops = core.ioLoops();
@@ -117,7 +118,6 @@ public final class Broker implements AutoCloseable {
 
         // What the node tells about itself.
         Map<String, BridgeState> bridges = Bridges.states(config.bridges().values());
-        ListenCounts listenCounts = new ListenCounts();
         SnCounts sensorCounts = new SnCounts();
         AdminCounts adminCounts = new AdminCounts();
         LoopWatch loops =
@@ -174,6 +174,7 @@ public final class Broker implements AutoCloseable {
                             connections,
                             metrics,
                             adminCounts,
+                            listenCounts.refusals(),
                             bridges,
                             opened::get);
             adminAddress = Optional.of(parts.add("admin API", admin.start()).address());
@@ -208,7 +209,10 @@ public final class Broker implements AutoCloseable {
                                         sensorCounts),
                                 listenCounts));
         opened.set(open);
-        parts.add("readiness", telemetry.ready(open));
+        telemetry.ready(open);
+        parts.add(
+                "readiness",
+                new ShutdownDelay(core.readiness(), config.node().shutdownDelayMillis()));
         if (!config.bridges().isEmpty()) {
             parts.add(
                     "bridges",

@@ -1,5 +1,6 @@
 package io.carillon.node;
 
+import io.carillon.address.AddressGroups;
 import io.carillon.auth.Access;
 import io.carillon.auth.AnonymousAuthenticator;
 import io.carillon.auth.AuthException;
@@ -57,7 +58,10 @@ final class ClientAccess implements AutoCloseable {
         long begin = System.nanoTime();
         FailedAttempts failures =
                 new FailedAttempts(
-                        auth.failuresMax(), () -> System.nanoTime() - begin, logins.heldOff());
+                        auth.failuresMax(),
+                        new AddressGroups(config.mqtt().throttle().ipv6PrefixLength()),
+                        () -> System.nanoTime() - begin,
+                        logins.heldOff());
         // What costs least comes first; the webhook last, as it may know everybody.
         List<CredentialCheck> checks = new ArrayList<>();
         List<EnhancedAuthenticator> methods = new ArrayList<>();

@@ -15,6 +15,7 @@ import io.carillon.metrics.Readiness;
 import io.carillon.net.MessageRouter;
 import io.carillon.net.lane.IoLanes;
 import io.carillon.net.listen.IoLoops;
+import io.carillon.net.listen.PortGuard;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.cluster.ClusterException;
 import io.carillon.node.cluster.ClusterNode;
@@ -33,6 +34,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,8 +74,10 @@ record Core(
      * Starts all of it. Blocks on the disk.
      *
      * @param parts gets what has to be closed
+     * @param refusals counts connections between nodes that were closed since there were too many
      */
-    static Core start(CarillonConfig config, Parts parts) throws StartException {
+    static Core start(CarillonConfig config, Parts parts, LongAdder refusals)
+            throws StartException {
         // What is durable.
         RocksStore store =
                 parts.add(
@@ -90,7 +94,8 @@ record Core(
                 parts.add("shard loops", new ShardLoops(Math.min(cores, shardCount)));
         int eventLoops = config.node().eventLoops() == 0 ? cores : config.node().eventLoops();
         Readiness readiness = new Readiness();
-        Ground ground = parts.add("ground", ground(config, store, eventLoops, time, readiness));
+        Ground ground =
+                parts.add("ground", ground(config, store, eventLoops, time, readiness, refusals));
         LOG.info("{}", Durability.promise(config.storage().fsync()));
         parts.add("shards", shardLoops::settle);
 
@@ -178,7 +183,8 @@ record Core(
             Store store,
             int eventLoops,
             GuardedClock time,
-            Readiness readiness)
+            Readiness readiness,
+            LongAdder refusals)
             throws StartException {
         LocalLogSettings settings = Limits.log(config.storage().fsync());
         if (!config.cluster().enabled()) {
@@ -195,6 +201,7 @@ record Core(
                             settings.sync(),
                             eventLoops,
                             time,
+                            new PortGuard("cluster.peerBind", refusals),
                             reason -> tell(readiness, reason)));
         } catch (ClusterException e) {
             throw new StartException(String.valueOf(e.getMessage()));

@@ -68,14 +68,13 @@ final class Telemetry implements AutoCloseable {
         return this;
     }
 
-    /** The node serves clients; closing the result says that it does no more. */
-    AutoCloseable ready(Listeners listeners) {
+    /** The node serves clients. */
+    void ready(Listeners listeners) {
         if (listeners.certificateExpiry().isPresent()) {
             http.ifPresent(
                     open -> open.page().show(Metric.CERTIFICATE_EXPIRY, () -> expiry(listeners)));
         }
         readiness.ready("start");
-        return () -> readiness.notReady("stop", "the node is stopping");
     }
 
     private static long expiry(Listeners listeners) {

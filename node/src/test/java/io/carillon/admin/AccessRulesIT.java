@@ -24,7 +24,7 @@ import io.carillon.e2e.broker.Tool;
 import io.carillon.node.Broker;
 import io.carillon.testing.AdminCalls;
 import io.carillon.testing.InstalledProgram;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.PrintWriter;
@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The access rules of the README at a running node: what clients may do, and what becomes of them
  * when the file changes. The user {@code ann} has a certificate, devices have a password.
  */
-@WithOwnNode
+@WithOwnNodes
 final class AccessRulesIT {
     private static final long DEADLINE_SECONDS = 20;
     private static final Path README = Path.of("README.md");

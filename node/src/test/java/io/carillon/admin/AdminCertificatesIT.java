@@ -2,7 +2,7 @@ package io.carillon.admin;
 
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Callers of the admin API who prove themselves by certificates, with the command line. */
-@WithOwnNode
+@WithOwnNodes
 final class AdminCertificatesIT {
     private static final int NOT_ALLOWED = 4;
     private static final int NO_NODE = 5;

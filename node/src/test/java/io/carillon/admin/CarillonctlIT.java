@@ -21,7 +21,7 @@ import io.carillon.testing.AdminCalls;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Commands;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each verb of the command line at a real node; the program itself is run, too. */
-@WithOwnNode
+@WithOwnNodes
 final class CarillonctlIT {
     private static final Path PROGRAM = Path.of("target/carillon/bin/carillonctl").toAbsolutePath();
     private static final String CLIENT = "kitchen";

@@ -29,7 +29,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.node.Broker;
 import io.carillon.testing.AdminCalls;
 import io.carillon.testing.RawClient;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks why messages do or do not arrive: once for each reason, with clients for which it holds. */
-@WithOwnNode
+@WithOwnNodes
 final class ExplainIT {
     private static final long DEADLINE_SECONDS = 20;
     private static final int QUEUE_MESSAGES = 3;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.address.AddressGroups;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -21,8 +22,7 @@ final class FailedAttemptsTest {
     private long now;
 
     /** Always the same cells, so that none is shared in one run and not in another. */
-    private final FailedAttempts failures =
-            new FailedAttempts(5, () -> now, heldOff, new KeyedHash(new byte[32]));
+    private final FailedAttempts failures = failures(5, new AddressGroups(64));
 
     private int guesses;
 
@@ -43,8 +43,7 @@ final class FailedAttemptsTest {
     /** By mistake. */
     @Test
     void whoIsWrongTwiceIsNoGuesser() {
-        FailedAttempts usual =
-                new FailedAttempts(10, () -> now, heldOff, new KeyedHash(new byte[32]));
+        FailedAttempts usual = failures(10, new AddressGroups(64));
         for (int i = 0; i < 100; i++) {
             usual.add(attempt(HERE, "guesser", "name-" + i, "any"));
         }
@@ -168,6 +167,22 @@ final class FailedAttemptsTest {
         assertEquals(5, guess("2001:db8::1", "guesser", "ann", 100));
         assertHeldOff("2001:db8::2", "guesser", "ann");
         assertLookedAt("2001:db8:0:1::1", "guesser", "ann");
+    }
+
+    /** Of the length that is configured. */
+    @Test
+    void anIpv6NetworkMayBeLarger() {
+        FailedAttempts provider = failures(5, new AddressGroups(48));
+        for (int i = 0; i < 5; i++) {
+            provider.add(attempt("2001:db8:0:" + i + "::1", "guesser", "ann", "guess-" + i));
+        }
+        assertNotNull(provider.refusal(attempt("2001:db8:0:9::1", "guesser", "ann", "any")));
+        assertNull(provider.refusal(attempt("2001:db8:1::1", "guesser", "ann", "any")));
+    }
+
+    private FailedAttempts failures(int perMinute, AddressGroups groups) {
+        return new FailedAttempts(
+                perMinute, groups, () -> now, heldOff, new KeyedHash(new byte[32]));
     }
 
     /** How many of these guesses were looked at, and wrong. */

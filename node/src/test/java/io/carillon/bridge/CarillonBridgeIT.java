@@ -17,7 +17,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.ConnectRefused;
 import io.carillon.testing.RawClient;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bridges from one Carillon to another. */
-@WithOwnNode
+@WithOwnNodes
 final class CarillonBridgeIT {
     @TempDir Path folder;
     @AutoClose private final Clients clients = new Clients();

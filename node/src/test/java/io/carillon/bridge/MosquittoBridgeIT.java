@@ -18,7 +18,7 @@ import io.carillon.node.Broker;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Commands;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bridges to a real Mosquitto. */
 @Tag("programs")
-@WithOwnNode
+@WithOwnNodes
 final class MosquittoBridgeIT {
     private static final String STATE = "$SYS/broker/connection/plant/state";
 

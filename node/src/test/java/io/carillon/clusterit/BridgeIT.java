@@ -6,9 +6,9 @@ import io.carillon.bridge.Mosquitto;
 import io.carillon.e2e.client.ClientOptions;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.RunningCluster;
-import io.carillon.testing.cluster.WithOwnClusters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bridge runs at one node, and moves with its queue when that node dies. */
 @Tag("programs")
-@WithOwnClusters
+@WithOwnNodes
 final class BridgeIT {
     private static final int PORT = port();
 

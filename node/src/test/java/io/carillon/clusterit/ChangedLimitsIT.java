@@ -8,7 +8,7 @@ import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.ClientOptions;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Loopback;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that comes back with lower limits than what it has stored. */
-@WithOwnNode
+@WithOwnNodes
 final class ChangedLimitsIT {
     private static final String WAITING = "carillon_queue_messages";
 

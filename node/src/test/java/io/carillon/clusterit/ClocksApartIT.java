@@ -12,11 +12,11 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.testing.MachineClock;
 import io.carillon.testing.RawClient;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Loopback;
-import io.carillon.testing.cluster.WithOwnClusters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The clock of one of three nodes is two hours ahead, which is longer than anything waits. */
 @Tag("programs")
-@WithOwnClusters
+@WithOwnNodes
 final class ClocksApartIT {
     private static final Duration AHEAD = Duration.ofHours(2);
     private static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -7,10 +7,10 @@ import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.ClientOptions;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Loopback;
-import io.carillon.testing.cluster.WithClusters;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node of a cluster has less free on its disk than it wants. */
-@WithClusters
+@WithOwnNodes
 final class FullDiskIT {
     /** So that each shard has some. */
     private static final int SESSIONS = 12;

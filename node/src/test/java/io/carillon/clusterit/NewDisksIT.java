@@ -6,9 +6,9 @@ import io.carillon.api.v1.MoveLeaderRequest;
 import io.carillon.e2e.broker.Names;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.RunningCluster;
-import io.carillon.testing.cluster.WithOwnClusters;
 import io.carillon.upgrade.StoredRows;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes lose what they have, or some of it. */
-@WithOwnClusters
+@WithOwnNodes
+@Order(3)
 final class NewDisksIT {
     /** More than get other voters at a time, and few, since each node waits for all of them. */
     private static final int SHARDS = 6;

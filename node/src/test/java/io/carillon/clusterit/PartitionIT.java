@@ -15,21 +15,23 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.recovery.Traffic;
 import io.carillon.testing.ConnectRefused;
 import io.carillon.testing.RawClient;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Lan;
 import io.carillon.testing.cluster.RunningCluster;
-import io.carillon.testing.cluster.WithOwnClusters;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Links between nodes are cut: the smaller side waits, the larger goes on, and all heals. */
 @Tag("programs")
-@WithOwnClusters
+@WithOwnNodes
+@Order(2)
 final class PartitionIT {
     private static final int MESSAGES_PER_SECOND = 100;
     private static final int SOME = 300;

@@ -12,10 +12,10 @@ import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Loopback;
-import io.carillon.testing.cluster.WithOwnClusters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Two of three nodes are gone for good: the third goes on with what it has. Then all are, and one
  * goes on with a backup.
  */
-@WithOwnClusters
+@WithOwnNodes
+@Order(0)
 final class RecoveryIT {
     private static final int COUNT = 40;
     private static final int SHARDS = 16;

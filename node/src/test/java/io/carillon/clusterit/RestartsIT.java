@@ -20,24 +20,35 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class RestartsIT {
     private static final int MESSAGES_PER_SECOND = 100;
     private static final int SOME = 300;
+    private static final int DEVICES = 40;
 
     @RegisterExtension static final RunningCluster THREE = RunningCluster.three();
 
     @AutoClose private final NodeClients clients = new NodeClients();
     private final String topic = Names.topic();
 
-    /** A rolling restart under traffic loses nothing. */
+    /**
+     * A rolling restart under traffic loses nothing, and costs a client that finds its nodes by a
+     * load balancer one connect for each that it was on.
+     */
     @Test
     void oneAfterTheOther() throws Exception {
         Cluster cluster = THREE.cluster();
         Traffic traffic = new Traffic(new LivingNodes(cluster.nodes()), MESSAGES_PER_SECOND);
         traffic.begin();
-        for (ClusterNode node : cluster.nodes()) {
-            traffic.awaitAcknowledgements(SOME);
-            node.terminate();
-            traffic.awaitAcknowledgements(SOME);
-            node.launch();
-            node.awaitReady();
+        try (Devices devices = new Devices(topic, DEVICES, cluster.nodes())) {
+            for (ClusterNode node : cluster.nodes().reversed()) {
+                devices.awaitConnected();
+                traffic.awaitAcknowledgements(SOME);
+                devices.leaveOut(node);
+                node.terminate();
+                traffic.awaitAcknowledgements(SOME);
+                node.launch();
+                node.awaitReady();
+                devices.takeIn(node);
+            }
+            devices.awaitConnected();
+            System.out.println("RestartsIT: connects of devices: " + devices.end());
         }
         traffic.end();
         System.out.println("RestartsIT: " + traffic + ", refused " + traffic.refused());

@@ -7,10 +7,10 @@ import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.recovery.Traffic;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Loopback;
-import io.carillon.testing.cluster.WithOwnClusters;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes are added to a cluster that is at work, and taken out of it. */
-@WithOwnClusters
+@WithOwnNodes
 final class ScaleIT {
     private static final int MESSAGES_PER_SECOND = 50;
     private static final int SOME = 150;

@@ -8,10 +8,10 @@ import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.ClientOptions;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Loopback;
-import io.carillon.testing.cluster.WithClusters;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node has other settings than the rest, as while they are changed node by node. */
-@WithClusters
+@WithOwnNodes
 final class UnevenSettingsIT {
     private static final int LARGE = 17 << 20;
     private static final int SHARDS = 4;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class DefaultsTest {
     static final CarillonConfig DEFAULTS =
             new CarillonConfig(
-                    new NodeConfig("host-1", Path.of("./data"), 30_000, 0),
+                    new NodeConfig("host-1", Path.of("./data"), 0, 30_000, 0),
                     Map.of(
                             "tcp",
                             new ListenerConfig(

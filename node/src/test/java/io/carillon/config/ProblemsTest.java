@@ -47,6 +47,16 @@ final class ProblemsTest {
                         "cluster.shards=0"));
     }
 
+    /** It is not seen in an editor, and makes one text of a key and its value. */
+    @Test
+    void aNoBreakSpaceIsNamed() {
+        List<String> problems = Configs.problems("node:\n  name:\u00A0one\n", Map.of());
+        assertEquals(
+                "test.yaml, line 2: has a no-break space, as text of web pages does; type a blank in"
+                        + " its place",
+                problems.getLast());
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

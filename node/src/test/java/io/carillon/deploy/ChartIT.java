@@ -11,7 +11,7 @@ import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintCommand;
 import com.marcnuri.helm.LintResult;
 import io.carillon.config.Version;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServicePort;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Helm takes the chart, Kubernetes what Helm makes of it, and mistakes are named. */
-@WithOwnNode
+@WithOwnNodes
 final class ChartIT {
     private static final String REFERENCE = "../../node/src/main/dist/conf/carillon.yaml";
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.marcnuri.helm.DryRun;
 import com.marcnuri.helm.Helm;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.grpc.util.CertificateUtils;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** New releases of the chart encrypt what nodes tell each other, and running ones go on. */
-@WithOwnNode
+@WithOwnNodes
 final class NodeCertificatesIT {
     private static final String SECRET = "carillon-node-tls-generated";
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.e2e.client.Within;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Commands;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The options of {@code bin/carillon}, and what it says where it cannot start. */
-@WithOwnNode
+@WithOwnNodes
 final class CommandLineIT {
     private static final Path LAUNCHER = Path.of("target/carillon/bin/carillon").toAbsolutePath();
 

@@ -10,7 +10,7 @@ import io.carillon.e2e.client.ClientOptions;
 import io.carillon.e2e.client.Clients;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What is still there after the broker was stopped, or killed, and started again. */
-@WithOwnNode
+@WithOwnNodes
 final class RestartIT {
     @TempDir Path folder;
 

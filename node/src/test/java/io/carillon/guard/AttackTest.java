@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.api.v1.GetClientRequest;
+import io.carillon.api.v1.GetClusterRequest;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
@@ -103,6 +104,22 @@ final class AttackTest {
             assertEquals(Status.Code.UNAUTHENTICATED, refused.getStatus().getCode());
             String refusals = "carillon_admin_refused_total{cause=\"not-authenticated\"}";
             assertEquals(1, node.metric(refusals));
+        }
+    }
+
+    @Test
+    void connectionsToTheAdminApiWithoutALogIn() throws Exception {
+        try (GuardedNode node = new GuardedNode(folder);
+                AdminCalls operator = node.admin()) {
+            GetClusterRequest question = GetClusterRequest.getDefaultInstance();
+            assertEquals(1, operator.cluster().getCluster(question).getNodesCount());
+            byte[] http2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
+            attack(node.adminAddress(), 4 * ATTACKERS, http2);
+            await().until(() -> node.metric("carillon_connections_over_limit_total") > ATTACKERS);
+            assertEquals(1, operator.cluster().getCluster(question).getNodesCount());
+            try (AdminCalls another = node.admin()) {
+                assertEquals(1, another.cluster().getCluster(question).getNodesCount());
+            }
         }
     }
 

@@ -56,20 +56,23 @@ final class GuardedNode implements AutoCloseable {
         return broker.address(listener);
     }
 
+    InetSocketAddress adminAddress() {
+        return broker.adminAddress().orElseThrow();
+    }
+
     /** What operators call. */
     AdminCalls admin() {
-        return new AdminCalls(broker.adminAddress().orElseThrow(), data);
+        return new AdminCalls(adminAddress(), data);
     }
 
     /** What somebody calls who has that token. */
     AdminCalls admin(String token) {
-        return new AdminCalls(broker.adminAddress().orElseThrow(), token);
+        return new AdminCalls(adminAddress(), token);
     }
 
     /** The command line of operators. */
     Carillonctl carillonctl() {
-        InetSocketAddress address = broker.adminAddress().orElseThrow();
-        return new Carillonctl("127.0.0.1:" + address.getPort(), data);
+        return new Carillonctl("127.0.0.1:" + adminAddress().getPort(), data);
     }
 
     /** A connection over which nothing was sent. */

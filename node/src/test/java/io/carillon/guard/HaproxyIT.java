@@ -13,7 +13,7 @@ import io.carillon.api.v1.Connection;
 import io.carillon.api.v1.GetClientRequest;
 import io.carillon.testing.AdminCalls;
 import io.carillon.testing.InstalledProgram;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node behind HAProxy, which balances, ends TLS and looks every moment whether we are there. */
 @Tag("programs")
-@WithOwnNode
+@WithOwnNodes
 final class HaproxyIT {
     private static final String CLIENT_HOST = "127.0.0.5";
 

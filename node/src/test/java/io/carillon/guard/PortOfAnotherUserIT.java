@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.InstalledProgram;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * whatever comes: here HAProxy, which takes that user on once it is bound, as root only can.
  */
 @Tag("programs")
-@WithOwnNode
+@WithOwnNodes
 final class PortOfAnotherUserIT {
     @TempDir Path folder;
 

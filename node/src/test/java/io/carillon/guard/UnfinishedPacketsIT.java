@@ -8,7 +8,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.RawConnection;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients that send all but the end of the largest packets, more of them than a process with 256
  * MiB could hold.
  */
-@WithOwnNode
+@WithOwnNodes
 final class UnfinishedPacketsIT {
     private static final int ATTACKERS = 400;
     private static final int PACKET_BYTES = 1 << 20;

@@ -10,7 +10,7 @@ import io.carillon.testing.AdminCalls;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Commands;
 import io.carillon.testing.MemoryLimit;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Host;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * acknowledged arrives. The output has the most that each had in memory.
  */
 @Tag("programs")
-@WithOwnNode
+@WithOwnNodes
 final class SmallContainersIT {
     private static final int NODES = 3;
     private static final int KIB = 1 << 10;

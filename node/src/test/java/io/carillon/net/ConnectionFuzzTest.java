@@ -3,6 +3,7 @@ package io.carillon.net;
 import static io.carillon.net.TestClient.publish;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.mqtt.codec.PacketEncoder;
 import io.carillon.mqtt.codec.Side;
 import io.carillon.mqtt.packet.Disconnect;
@@ -20,12 +21,16 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.lane.NetCount;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** P11: whatever bytes a client sends, in whatever pieces, the server does not fail at it. */
@@ -41,24 +46,73 @@ final class ConnectionFuzzTest {
             TestBroker broker = new TestBroker();
             broker.sessions.sessionPresent = random.nextBoolean();
             broker.router.held = random.nextInt(4) == 0;
-            List<ByteBuf> pieces = pieces(random, script(random, broker));
-            EmbeddedChannel channel = broker.open().channel();
-            for (ByteBuf piece : pieces) {
-                if (channel.isOpen()) {
-                    channel.writeInbound(piece);
-                    broker.settle();
-                } else {
-                    piece.release();
-                }
+            converse(broker, pieces(random, script(random, broker)));
+        }
+    }
+
+    /** The first byte says how the broker is and in what pieces it gets the others. */
+    static Stream<Arguments> conversations() {
+        return VERSIONS.stream()
+                .flatMap(version -> Stream.of(conversation(0, version), conversation(7, version)))
+                .map(each -> Arguments.of((Object) each));
+    }
+
+    private static byte[] conversation(int how, MqttVersion version) {
+        PacketEncoder encoder = new PacketEncoder(version, new TestBroker().clock, Side.CLIENT);
+        ByteBuf bytes = Unpooled.buffer().writeByte(how);
+        List.<Packet>of(
+                        TestClient.connect(version, "c"),
+                        TestClient.subscribe("t/#", SubscriptionOptions.of(QoS.EXACTLY_ONCE), 0),
+                        publish("t/0", "x", QoS.AT_MOST_ONCE, 0),
+                        publish("t/1", "x", QoS.AT_LEAST_ONCE, 1),
+                        publish("t/2", "x", QoS.EXACTLY_ONCE, 2),
+                        new Pubrel(2),
+                        new Puback(1),
+                        new Pubrec(2),
+                        new Pubcomp(2),
+                        new Unsubscribe(3, List.of("t/#"), UserProperties.NONE),
+                        new Pingreq(),
+                        new Disconnect(ReasonCode.SUCCESS, null))
+                .forEach(packet -> encoder.encode(packet, bytes));
+        return ByteBufUtil.getBytes(bytes);
+    }
+
+    /** The same, but {@code .ci/fuzz} looks for what a client might send. */
+    @MethodSource("conversations")
+    @FuzzTest
+    void survivesAnyBytes(byte[] data) {
+        if (data.length == 0) {
+            return;
+        }
+        TestBroker broker = new TestBroker();
+        broker.sessions.sessionPresent = (data[0] & 1) != 0;
+        broker.router.held = (data[0] & 2) != 0;
+        int pieceBytes = (data[0] & 4) != 0 ? 7 : data.length;
+        List<ByteBuf> pieces = new ArrayList<>();
+        for (int from = 1; from < data.length; from += pieceBytes) {
+            int bytes = Math.min(pieceBytes, data.length - from);
+            pieces.add(Unpooled.directBuffer(bytes).writeBytes(data, from, bytes));
+        }
+        converse(broker, pieces);
+    }
+
+    private static void converse(TestBroker broker, List<ByteBuf> pieces) {
+        EmbeddedChannel channel = broker.open().channel();
+        for (ByteBuf piece : pieces) {
+            if (channel.isOpen()) {
+                channel.writeInbound(piece);
+                broker.settle();
+            } else {
+                piece.release();
             }
-            var _ = channel.close();
-            broker.settle();
-            assertEquals(0, broker.count(NetCount.FAILURES));
-            assertEquals(0, broker.factory.openConnections());
-            assertEquals(0, broker.topics.subscriptionCount());
-            for (ByteBuf piece : pieces) {
-                assertEquals(0, piece.refCnt());
-            }
+        }
+        var _ = channel.close();
+        broker.settle();
+        assertEquals(0, broker.count(NetCount.FAILURES));
+        assertEquals(0, broker.factory.openConnections());
+        assertEquals(0, broker.topics.subscriptionCount());
+        for (ByteBuf piece : pieces) {
+            assertEquals(0, piece.refCnt());
         }
     }
 

@@ -3,6 +3,7 @@ package io.carillon.net;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
@@ -13,6 +14,7 @@ import io.carillon.net.lane.NetCount;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.codec.SnPackets;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.DatagramPacket;
@@ -21,7 +23,10 @@ import java.net.InetSocketAddress;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -31,6 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SnGatewayFuzzTest {
     private static final int STEPS = 3_000;
     private static final long DAY_MILLIS = 86_400_000;
+    private static final long LATER_MILLIS = 1_500;
+    private static final int FROM_BROKER = 2;
+    private static final int LATER = 4;
     private static final InetSocketAddress GATEWAY = new InetSocketAddress("127.0.0.1", 1884);
 
     @ParameterizedTest
@@ -58,13 +66,69 @@ final class SnGatewayFuzzTest {
             broker.settle();
             drain(socket);
         }
+        assertNothingIsLeft(broker, counts, socket);
+        assertTrue(broker.count(NetCount.CONNECTS_ACCEPTED) > 0);
+        assertTrue(counts.resent().sum() > 0);
+    }
+
+    /** Each packet of the specification, of a sensor that is connected. */
+    static Stream<Arguments> conversations() {
+        byte[] connect = SnPackets.bytes("0A 04 04 01 00 3C 64 65 76 31");
+        byte[] register = SnPackets.bytes("09 0A 00 00 00 06 61 2F 62");
+        byte[] subscribe = SnPackets.bytes("08 12 40 00 07 61 2F 62");
+        return SnPackets.ALL.stream()
+                .map(each -> SnPackets.bytes(each.bytes()))
+                .map(each -> conversation(connect, register, subscribe, each, each))
+                .map(each -> Arguments.of((Object) each));
+    }
+
+    private static byte[] conversation(byte[]... datagrams) {
+        ByteBuf all = Unpooled.buffer();
+        int how = 0;
+        for (byte[] each : datagrams) {
+            all.writeByte(how).writeByte(each.length).writeBytes(each);
+            how = FROM_BROKER | LATER;
+        }
+        return ByteBufUtil.getBytes(all);
+    }
+
+    /**
+     * The same, but {@code .ci/fuzz} looks for what sensors might send. Before each datagram stand
+     * a byte that says which sensor sends it and what happens then, and one with its length.
+     */
+    @MethodSource("conversations")
+    @FuzzTest
+    void survivesAnyDatagrams(byte[] data) {
+        TestBroker broker = new TestBroker();
+        SnCounts counts = new SnCounts();
+        EmbeddedChannel socket = TestSensors.socket(broker, counts, _ -> {});
+        ByteBuf in = Unpooled.wrappedBuffer(data);
+        while (in.readableBytes() >= 2) {
+            int how = in.readByte();
+            int bytes = Math.min(in.readUnsignedByte(), in.readableBytes());
+            InetSocketAddress sender = new InetSocketAddress("10.0.0." + (1 + (how & 1)), 1_000);
+            ByteBuf datagram = Unpooled.copiedBuffer(in.readSlice(bytes));
+            socket.writeInbound(new DatagramPacket(datagram, GATEWAY, sender));
+            assertEquals(0, datagram.refCnt());
+            broker.settle();
+            if ((how & FROM_BROKER) != 0) {
+                fromBroker(new SplittableRandom(how), broker);
+            }
+            if ((how & LATER) != 0) {
+                broker.pass(LATER_MILLIS);
+            }
+            drain(socket);
+        }
+        assertNothingIsLeft(broker, counts, socket);
+    }
+
+    private static void assertNothingIsLeft(
+            TestBroker broker, SnCounts counts, EmbeddedChannel socket) {
         broker.sessions.held = false;
         for (int i = 0; i < 4; i++) {
             broker.pass(DAY_MILLIS); // all are silent
         }
         drain(socket);
-        assertTrue(broker.count(NetCount.CONNECTS_ACCEPTED) > 0);
-        assertTrue(counts.resent().sum() > 0);
         assertEquals(0, broker.count(NetCount.FAILURES));
         assertEquals(0, counts.clients().get());
         assertEquals(0, counts.asleep().get());

@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code bin/carillon-cluster}: starts nodes on this machine, and stops them. */
-@WithOwnNode
+@WithOwnNodes
 final class ClusterScriptIT {
     private static final Path SCRIPT =
             Path.of("target/carillon/bin/carillon-cluster").toAbsolutePath();

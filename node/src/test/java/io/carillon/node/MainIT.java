@@ -1,5 +1,6 @@
 package io.carillon.node;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,25 +15,32 @@ import io.carillon.cluster.ownership.founding.Standing;
 import io.carillon.cluster.ownership.founding.StoredCharter;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.StorageConfig;
+import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.storage.Store;
 import io.carillon.storage.rocks.RocksStore;
 import io.carillon.testing.BrokerProcess;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.RawClient;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Loopback;
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The process: what it prints, and how it ends. */
-@WithOwnNode
+@WithOwnNodes
 final class MainIT {
     private static final String WEBSOCKET = "listeners.websocket.bind=127.0.0.1:0";
 
@@ -51,6 +59,32 @@ final class MainIT {
                                     + " \\(new and empty\\)"),
                     line);
             assertEquals(0, node.terminate(), node.output());
+        }
+    }
+
+    /** Whoever a load balancer sends that has not noticed yet is served. */
+    @Test
+    void letsClientsInUntilItsShutdownDelayIsOver() throws Exception {
+        try (BrokerProcess node = BrokerProcess.start(data(), WEBSOCKET, "node.shutdownDelay=5s")) {
+            InetSocketAddress http = node.address("http");
+            URI ready = URI.create("http://127.0.0.1:" + http.getPort() + "/health/ready");
+            CompletableFuture<Integer> end = CompletableFuture.supplyAsync(node::terminate);
+            await("it says that it stops")
+                    .until(() -> status(ready) == HttpURLConnection.HTTP_UNAVAILABLE);
+            try (RawClient late = RawClient.ofOneConnection("late", MqttVersion.V5)) {
+                late.connect(node.address());
+                assertFalse(end.isDone());
+            }
+            assertEquals(0, end.join(), node.output());
+        }
+    }
+
+    private static int status(URI page) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection();
+        try {
+            return connection.getResponseCode();
+        } finally {
+            connection.disconnect();
         }
     }
 

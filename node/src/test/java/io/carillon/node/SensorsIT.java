@@ -14,7 +14,7 @@ import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.LossyLink;
 import io.carillon.testing.SnDevice;
 import io.carillon.testing.SnSocket;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** MQTT-SN where it is hard: bad links, nodes that die while clients sleep, and floods. */
-@WithOwnNode
+@WithOwnNodes
 final class SensorsIT {
     private static final int WAIT_SECONDS = 30;
     private static final int MESSAGES = 40;

@@ -1,7 +1,7 @@
 package io.carillon.recovery;
 
 import io.carillon.testing.BrokerProcess;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the choices of a run; {@code -Dcarillon.kill.most} and {@code -Dcarillon.kill.seconds} make it
  * longer.
  */
-@WithOwnNode
+@WithOwnNodes
 final class KillNineIT {
     private static final int KILLS_MIN = 3;
     private static final int KILLS_MAX = Integer.getInteger("carillon.kill.most", 20);

@@ -8,7 +8,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.MachineClock;
 import io.carillon.testing.RawClient;
-import io.carillon.testing.WithOwnNode;
+import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A board without a battery starts in 1970, and its clock is set while devices are away. */
 @Tag("programs")
-@WithOwnNode
+@WithOwnNodes
 final class WrongClockIT {
     private static final int DEVICES = 8;
     private static final Duration QUIET = Duration.ofMillis(500);

@@ -13,6 +13,11 @@ final class NodeSettings {
     static final int SHARD_LOOPS = 2;
     static final long CONNECT_MILLIS = 4_000;
     static final long GRACE_MILLIS = 3_000;
+
+    /** A load balancer needs a second to notice that a node is not ready. */
+    static final long NOTICE_MILLIS = 1_000;
+
+    static final long SHUTDOWN_DELAY_MILLIS = NOTICE_MILLIS + 500;
     private static final long REATTACH_MILLIS = 3_000;
 
     private NodeSettings() {}

@@ -43,6 +43,23 @@ class PlannedWorkTest {
     }
 
     @Test
+    void clientsOfADrainedNodeConnectOnce() {
+        seeds().forEach(PlannedWorkTest::drain);
+    }
+
+    private static void drain(long seed) {
+        Simulation simulation = new Simulation(seed, Simulation.NODES);
+        SteadyLoad load = begin(simulation);
+        SimNode node = simulation.nodes().get(1);
+        Running drained = node.running();
+        drained.loop.execute(() -> drained.core.relieve(1_000));
+        assertTrue(simulation.passUntil(READY_MILLIS_MAX, () -> !node.takesClients()));
+        simulation.pass(5_000);
+        assertEquals(2, load.connectsMax(), "connections of those who were at that node");
+        assertEquals(List.of(), simulation.world().bad);
+    }
+
+    @Test
     void hardlyAnybodyFeelsThatNodesAreAdded() {
         seeds().forEach(PlannedWorkTest::grow);
     }

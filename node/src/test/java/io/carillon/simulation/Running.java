@@ -114,6 +114,7 @@ final class Running {
                 DrainSettings.DEFAULT,
                 NodeSettings.CONNECT_MILLIS,
                 NodeSettings.GRACE_MILLIS,
+                NodeSettings.SHUTDOWN_DELAY_MILLIS,
                 8L << 20,
                 64L << 20);
     }

@@ -31,6 +31,7 @@ final class SimNode {
     private long failuresBefore;
     private @Nullable String obstacle = "not started";
     private int lapses;
+    private long takenForReadyUntil;
 
     SimNode(Simulation simulation, World world, int number) {
         this.simulation = simulation;
@@ -96,7 +97,10 @@ final class SimNode {
 
     void readiness(@Nullable String reason) {
         Log.say(world, this + (reason == null ? " is ready" : " not ready: " + reason));
-        lapses += obstacle == null && reason != null ? 1 : 0;
+        if (obstacle == null && reason != null) {
+            lapses++;
+            takenForReadyUntil = world.now() + NodeSettings.NOTICE_MILLIS;
+        }
         obstacle = reason;
     }
 
@@ -126,9 +130,12 @@ final class SimNode {
         simulation.net().dead(this, before);
     }
 
-    /** Whether a load balancer sends clients here. */
+    /**
+     * Whether a load balancer sends clients here: it is told that the node stops, and notices late
+     * that it is not ready.
+     */
     boolean takesClients() {
-        return isReady() && !stopping;
+        return !stopping && (isReady() || isUp() && world.now() < takenForReadyUntil);
     }
 
     int replicas() {

@@ -107,7 +107,10 @@ final class SteadyLoad {
 
     private void connect(SimClient client, int number) {
         List<SimNode> open = simulation.nodes().stream().filter(SimNode::takesClients).toList();
-        int before = connects.merge(client, 1, Integer::sum) - 1;
-        client.connect(open.get((number + before) % open.size()), false);
+        int place =
+                connects.merge(client, 1, Integer::sum) == 1
+                        ? number
+                        : simulation.world().upTo(open.size());
+        client.connect(open.get(place % open.size()), false);
     }
 }

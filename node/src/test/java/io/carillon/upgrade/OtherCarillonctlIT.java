@@ -14,9 +14,9 @@ import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Commands;
 import io.carillon.testing.ReleasedBuild;
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Loopback;
-import io.carillon.testing.cluster.WithClusters;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * asked for is at the other one, so that each question goes on between two releases, too.
  */
 @Tag("programs")
-@WithClusters
+@WithOwnNodes
 final class OtherCarillonctlIT {
     private static final String TODAYS = "todays";
     private static final String RELEASED = "released";

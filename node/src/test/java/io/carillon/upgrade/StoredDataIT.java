@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.carillon.testing.cluster.WithClusters;
+import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** This release opens what earlier ones have stored, and finds all of it. */
-@WithClusters
+@WithOwnNodes
 final class StoredDataIT {
     @TempDir Path folder;
 

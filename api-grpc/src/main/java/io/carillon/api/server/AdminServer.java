@@ -8,6 +8,11 @@ import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -16,7 +21,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** The gRPC server of a node's admin API. Calls run on virtual threads of their own. Any thread. */
+/**
+ * The gRPC server of a node's admin API. One thread has its connections; calls run on virtual
+ * threads of their own. Any thread.
+ */
 public final class AdminServer implements AutoCloseable {
     private static final long STOP_SECONDS_MAX = 2;
     private static final int REQUEST_BYTES_MAX = 16 << 20;
@@ -28,12 +36,27 @@ public final class AdminServer implements AutoCloseable {
     /** The most often that a caller may ask whether the node is still there. */
     private static final long CALLER_KEEP_ALIVE_SECONDS = 10;
 
+    /** The longest time until a connection takes calls, TLS included. */
+    private static final long HANDSHAKE_SECONDS = 10;
+
+    /** Connections without a call end after that; callers open them again by themselves. */
+    private static final long IDLE_SECONDS = 60;
+
+    /** Further calls of a connection wait. Source: RFC 9113, 6.5.2, on the least that is good. */
+    private static final int CALLS_PER_CONNECTION = 100;
+
+    /** What a connection may send before it is read: a stranger, too, takes that much memory. */
+    private static final int FLOW_CONTROL_BYTES = 256 << 10;
+
     private final Server server;
+    private final EventLoopGroup loop;
     private final Certificates certificates;
     private final ExecutorService calls;
 
-    private AdminServer(Server server, Certificates certificates, ExecutorService calls) {
+    private AdminServer(
+            Server server, EventLoopGroup loop, Certificates certificates, ExecutorService calls) {
         this.server = server;
+        this.loop = loop;
         this.certificates = certificates;
         this.calls = calls;
     }
@@ -41,10 +64,16 @@ public final class AdminServer implements AutoCloseable {
     /**
      * Binds the address and serves.
      *
+     * @param entrance stands at the listening socket, where it sees each connection; an event tells
+     *     it the address of whoever has shown who it is
      * @throws IOException if the address can't be bound or a file can't be used
      */
     public static AdminServer start(
-            AdminSettings settings, BrokerControl control, AdminCounts counts) throws IOException {
+            AdminSettings settings,
+            BrokerControl control,
+            AdminCounts counts,
+            ChannelHandler entrance)
+            throws IOException {
         Optional<TokenFile> tokens =
                 settings.tokens().isPresent()
                         ? Optional.of(new TokenFile(settings.tokens().get()))
@@ -54,18 +83,37 @@ public final class AdminServer implements AutoCloseable {
         Certificates certificates = Certificates.read(settings.tls());
         ExecutorService calls =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("admin-", 0).factory());
+        EventLoopGroup loop =
+                new MultiThreadIoEventLoopGroup(
+                        1,
+                        Thread.ofPlatform().name("admin-io").daemon().factory(),
+                        NioIoHandler.newFactory());
+        NioServerSocketChannel socket = new NioServerSocketChannel();
+        socket.pipeline().addLast(entrance);
         try {
             NettyServerBuilder server =
                     NettyServerBuilder.forAddress(settings.bind(), certificates.credentials())
+                            .bossEventLoopGroup(loop)
+                            .workerEventLoopGroup(loop)
+                            .channelFactory(() -> socket)
                             .executor(calls)
+                            .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                            .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
+                            .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION)
+                            .flowControlWindow(FLOW_CONTROL_BYTES)
                             .maxInboundMessageSize(REQUEST_BYTES_MAX)
                             .maxInboundMetadataSize(HEADER_BYTES_MAX)
                             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                             .permitKeepAliveTime(CALLER_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                            .intercept(new Gate(login, counts));
+                            .intercept(
+                                    new Gate(
+                                            login,
+                                            counts,
+                                            socket.pipeline()::fireUserEventTriggered));
             services(control).forEach(server::addService);
-            return new AdminServer(server.build().start(), certificates, calls);
+            return new AdminServer(server.build().start(), loop, certificates, calls);
         } catch (IOException e) {
+            stop(loop);
             certificates.close();
             calls.shutdown();
             throw e;
@@ -105,7 +153,13 @@ public final class AdminServer implements AutoCloseable {
             server.shutdownNow();
             Thread.currentThread().interrupt();
         }
+        stop(loop);
         certificates.close();
         calls.shutdown();
+    }
+
+    private static void stop(EventLoopGroup loop) {
+        loop.shutdownGracefully(0, STOP_SECONDS_MAX, TimeUnit.SECONDS)
+                .awaitUninterruptibly(STOP_SECONDS_MAX, TimeUnit.SECONDS);
     }
 }

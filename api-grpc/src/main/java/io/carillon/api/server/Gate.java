@@ -18,7 +18,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
+import java.net.SocketAddress;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Lets calls in whose callers have the role for them. Health is for everybody, and the description
@@ -27,10 +29,15 @@ import java.util.Map;
 final class Gate implements ServerInterceptor {
     private final Login login;
     private final AdminCounts counts;
+    private final Consumer<SocketAddress> known;
 
-    Gate(Login login, AdminCounts counts) {
+    /**
+     * @param known told the address of each caller that has shown who it is
+     */
+    Gate(Login login, AdminCounts counts, Consumer<SocketAddress> known) {
         this.login = login;
         this.counts = counts;
+        this.known = known;
     }
 
     @Override
@@ -41,6 +48,10 @@ final class Gate implements ServerInterceptor {
         }
         try {
             Caller caller = login.find(headers, call.getAttributes());
+            SocketAddress from = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+            if (from != null) {
+                known.accept(from);
+            }
             AuditedCall<Q, A> audited = new AuditedCall<>(call, caller);
             return new Requests<>(next.startCall(audited, headers), audited, caller, counts);
         } catch (Refused e) {

@@ -27,6 +27,7 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.MetadataUtils;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -62,7 +63,8 @@ final class AdminServerTest {
                                 Optional.empty(),
                                 Map.of()),
                         node,
-                        counts);
+                        counts,
+                        new ChannelInboundHandlerAdapter());
         channel =
                 Grpc.newChannelBuilder(
                                 "127.0.0.1:" + server.address().getPort(),

@@ -213,6 +213,7 @@ final class Accepted implements Wire.Listener {
         }
         Receiver to = context.receivers().of(hello, newReceiver);
         receiver = to;
+        wire.known();
         silence = new Silence(SILENT_BEATS_MAX);
         to.connected(this, hello.attempt());
         acknowledged = to.done();

@@ -24,7 +24,10 @@ import java.util.random.RandomGenerator;
  */
 public final class PeerLinks {
     private static final int ACCEPTED_MAX = 1_024;
-    private static final int STRANGERS_MAX = 64;
+
+    /** More than the entrance lets have a connection at once: one that is closed is told later. */
+    private static final int STRANGERS_MAX = 128;
+
     private static final int COUNTED_MAX = 1_024;
 
     private record Link(Sender sender, PeerLink face) {}

@@ -41,6 +41,9 @@ public interface Wire {
      */
     void close(@Nullable Frame last);
 
+    /** Whoever opened it has shown who it is: it is no stranger to this node any more. */
+    default void known() {}
+
     /** The other end's address, for logs. */
     String remote();
 

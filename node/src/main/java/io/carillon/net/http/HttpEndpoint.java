@@ -2,6 +2,7 @@ package io.carillon.net.http;
 
 import io.carillon.config.BindAddress;
 import io.carillon.metrics.Readiness;
+import io.carillon.net.listen.WaitingConnections;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -68,7 +69,8 @@ public final class HttpEndpoint implements AutoCloseable {
                         Thread.ofPlatform().name("http-metrics").daemon().factory());
         HealthPages health = new HealthPages(standing, readiness);
         MetricsPage page = new MetricsPage(metrics, pages);
-        WaitingConnections waiting = new WaitingConnections();
+        WaitingConnections waiting =
+                new WaitingConnections("connections to http.bind that ask nothing");
         ChannelFuture bound =
                 new ServerBootstrap()
                         .group(loop)

@@ -438,7 +438,7 @@ public final class ClusterCore {
                             + " leaving");
         }
         scales.drained(true);
-        look.drain(clientsPerSecond);
+        look.drain(clientsPerSecond, settings.shutdownDelayMillis());
     }
 
     /** Undoes {@link #relieve}: the node gets its share again. */
@@ -448,7 +448,7 @@ public final class ClusterCore {
         Scaling scales = scaling;
         if (look != null && scales != null) {
             scales.drained(false);
-            look.drain(0);
+            look.drain(0, 0);
         }
     }
 

@@ -37,6 +37,7 @@ import io.carillon.shard.ShardSize;
 import io.carillon.shard.Shards;
 import io.carillon.storage.Store;
 import io.carillon.storage.StoreView;
+import io.netty.channel.ChannelHandler;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
@@ -94,6 +95,7 @@ public final class ClusterNode implements AutoCloseable {
      *
      * @param eventLoops how many lanes these have
      * @param time goes by that of the cluster once others are met
+     * @param entrance stands at the socket that other nodes dial; see {@link GrpcLinks#start}
      * @param readiness told why the node is not ready, or null when it is
      * @throws ClusterException if an address can't be bound, with the next step
      */
@@ -103,6 +105,7 @@ public final class ClusterNode implements AutoCloseable {
             SyncPolicy sync,
             int eventLoops,
             GuardedClock time,
+            ChannelHandler entrance,
             Consumer<@Nullable String> readiness)
             throws ClusterException {
         refuseBackup(config, store);
@@ -124,6 +127,7 @@ public final class ClusterNode implements AutoCloseable {
                     GrpcLinks.start(
                             setup.peerBind(),
                             setup.tls(),
+                            entrance,
                             setup.identity(),
                             setup.links(),
                             ends.handler(),

@@ -121,6 +121,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 drain(),
                 config.mqtt().connect().connectTimeoutMillis(),
                 cluster().minorityGraceMillis(),
+                config.node().shutdownDelayMillis(),
                 config.memory().scaled(CONGESTED_BYTES),
                 config.memory().waitingBytesMax(WAITING_BYTES_MAX));
     }

@@ -16,6 +16,7 @@ import io.carillon.cluster.ownership.founding.FoundingRules;
  *     starts
  * @param connectMillis how long a client waits for the leader of its shard
  * @param minorityGraceMillis how long clients stay after the majority was lost
+ * @param shutdownDelayMillis until load balancers send no more clients to a node that is not ready
  * @param congestedBytes of messages that shards have to answer: publishers pause from there on
  * @param waitingBytesMax what clients have published and waits: for shards to answer, for this
  *     node's lease, and from other nodes for it, each
@@ -29,6 +30,7 @@ public record CoreSettings(
         DrainSettings drain,
         long connectMillis,
         long minorityGraceMillis,
+        long shutdownDelayMillis,
         long congestedBytes,
         long waitingBytesMax) {
 

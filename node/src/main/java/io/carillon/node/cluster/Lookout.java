@@ -58,6 +58,10 @@ final class Lookout {
     private int drainedAtOnce;
 
     private long drainedLooks;
+
+    /** In which load balancers still send clients to this node, and it lets them in. */
+    private long delayedLooks;
+
     private boolean stopped;
 
     /**
@@ -109,13 +113,15 @@ final class Lookout {
     }
 
     /**
-     * Lets nobody in and sends clients to other nodes, after what this node leads.
+     * Says that this node is not ready; after a while lets nobody in and sends clients to other
+     * nodes, after what this node leads.
      *
      * @param clientsPerSecond how many; 0 to let them in again
      */
-    void drain(int clientsPerSecond) {
+    void drain(int clientsPerSecond, long delayMillis) {
         drainedAtOnce = (int) Math.ceilDiv(clientsPerSecond * LOOK_MILLIS, 1_000);
         drainedLooks = 0;
+        delayedLooks = Math.ceilDiv(delayMillis, LOOK_MILLIS);
     }
 
     boolean isDrained() {
@@ -134,6 +140,7 @@ final class Lookout {
         loop.schedule(LOOK_MILLIS, this::look);
         boolean majority = members.hasMajority();
         String drained = isDrained() ? DRAINED : null;
+        boolean turnsAway = !majority || isDrained() && ++drainedLooks > delayedLooks;
         String obstacle = majority ? drained : "this node does not reach a majority of the cluster";
         settled = serving.isSettled();
         if (settled && wants != null && routes.firstUnknownShard() < 0 && wants.isCaughtUp()) {
@@ -143,7 +150,7 @@ final class Lookout {
             held.run();
         }
         String missing = missing(obstacle);
-        letsIn = obstacle == null && lease.isHeld() && (letsIn || missing == null);
+        letsIn = !turnsAway && lease.isHeld() && (letsIn || missing == null);
         serving.obstacle(letsIn || missing == null ? null : obstacle(missing));
         if (!Objects.equals(missing, waitsFor)) {
             waitsFor = missing;
@@ -214,7 +221,8 @@ final class Lookout {
                     "this node has lost the majority of the cluster; use another one",
                     SENT_AWAY_MAX);
         } else if (isDrained()
-                && (!leaders.isLeading(members.self()) || ++drainedLooks > HAND_OVER_LOOKS_MAX)) {
+                && drainedLooks > delayedLooks
+                && (!leaders.isLeading(members.self()) || drainedLooks > HAND_OVER_LOOKS_MAX)) {
             parting.accept(DRAINED, drainedAtOnce);
         }
     }

@@ -9,6 +9,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.OctetSequenceKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
+import io.carillon.address.AddressGroups;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Grant;
@@ -82,7 +83,7 @@ final class TokenCheckTest {
                                 Optional.of("https://example.org/publish"),
                                 Optional.empty())),
                 InstantSource.system(),
-                new FailedAttempts(10, () -> 0, new LongAdder()));
+                new FailedAttempts(10, new AddressGroups(64), () -> 0, new LongAdder()));
     }
 
     @AfterEach

@@ -6,6 +6,7 @@ import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.MACSigner;
+import io.carillon.address.AddressGroups;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Logins;
@@ -55,7 +56,8 @@ class TokenFuzzTest {
                                             Optional.of("publish"),
                                             Optional.of("subscribe"))),
                             InstantSource.system(),
-                            new FailedAttempts(10, () -> 0, new LongAdder()));
+                            new FailedAttempts(
+                                    10, new AddressGroups(64), () -> 0, new LongAdder()));
             Files.delete(secret);
             return check;
         } catch (IOException e) {

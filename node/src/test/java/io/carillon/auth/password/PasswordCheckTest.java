@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.address.AddressGroups;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.Verdict;
@@ -30,7 +31,7 @@ final class PasswordCheckTest {
 
     private final LoginCounts counts = new LoginCounts();
     private final FailedAttempts failures =
-            new FailedAttempts(FAILURES_MAX, () -> 0, counts.heldOff());
+            new FailedAttempts(FAILURES_MAX, new AddressGroups(64), () -> 0, counts.heldOff());
     @AutoClose private final HashPool pool = new HashPool();
     private PasswordFile file;
     private PasswordCheck last;

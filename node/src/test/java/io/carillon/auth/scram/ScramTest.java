@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.address.AddressGroups;
 import io.carillon.auth.EnhancedAuthenticator.Exchange;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
@@ -182,7 +183,7 @@ final class ScramTest {
     }
 
     private FailedAttempts failures(int perMinute) {
-        return new FailedAttempts(perMinute, () -> 0, counts.heldOff());
+        return new FailedAttempts(perMinute, new AddressGroups(64), () -> 0, counts.heldOff());
     }
 
     private static String challenge(Exchange exchange, String text) {

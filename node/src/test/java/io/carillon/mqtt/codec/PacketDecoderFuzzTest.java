@@ -3,6 +3,7 @@ package io.carillon.mqtt.codec;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.testing.Cost;
+import java.util.HexFormat;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,7 +18,17 @@ class PacketDecoderFuzzTest {
 
     /** A byte that says which decoder, and the packet. */
     static Stream<Arguments> seeds() {
-        return PacketTable.all().stream().map(PacketDecoderFuzzTest::seed);
+        return Stream.concat(
+                PacketTable.all().stream().map(PacketDecoderFuzzTest::seed),
+                // Several packets: a topic alias that is set, used and set anew; and a CONNECT
+                // with what follows it.
+                Stream.of(
+                                "25 3007000161032300 01 3006000003230001 3007000162 03230001"
+                                        + " 3006000003230001",
+                                "05 101100044d5154540502003c03210005 0001 61 c000",
+                                "04 100d00044d5154540402003c000161 c000 e000")
+                        .map(hex -> HexFormat.of().parseHex(hex.replace(" ", "")))
+                        .map(Arguments::of));
     }
 
     private static Arguments seed(PacketCase packet) {

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * replays the seeds; {@code .ci/fuzz} goes looking for more.
  */
 class ProxyHeaderFuzzTest {
-    private static final ProxyConfig PROXIES =
-            new ProxyConfig(List.of(Network.parse("127.0.0.0/8")), true);
+    private static final List<Network> PROXIES = List.of(Network.parse("127.0.0.0/8"));
     private static final long TIMEOUT_MILLIS = 10_000;
     private static final int PIECE_BYTES = 7;
 
@@ -68,12 +67,13 @@ class ProxyHeaderFuzzTest {
     @MethodSource("headers")
     @FuzzTest
     void anyBeginning(byte[] data) {
-        Cost.check(data.length, () -> check(data));
+        Cost.check(data.length, () -> check(new ProxyConfig(PROXIES, true), data));
+        Cost.check(data.length, () -> check(new ProxyConfig(PROXIES, false), data));
     }
 
-    private static void check(byte[] data) {
-        Outcome whole = outcome(data, Math.max(1, data.length));
-        Outcome pieces = outcome(data, PIECE_BYTES);
+    private static void check(ProxyConfig proxies, byte[] data) {
+        Outcome whole = outcome(proxies, data, Math.max(1, data.length));
+        Outcome pieces = outcome(proxies, data, PIECE_BYTES);
         if (!whole.closed && !pieces.closed) {
             assertEquals(whole.opened, pieces.opened);
             assertEquals(whole.who, pieces.who);
@@ -85,11 +85,11 @@ class ProxyHeaderFuzzTest {
         }
     }
 
-    private static Outcome outcome(byte[] data, int pieceBytes) {
+    private static Outcome outcome(ProxyConfig proxies, byte[] data, int pieceBytes) {
         LongAdder refusals = new LongAdder();
         boolean[] opened = new boolean[1];
         EmbeddedChannel channel = new EmbeddedChannel();
-        new ProxyEntrance("a", PROXIES, TIMEOUT_MILLIS, refusals)
+        new ProxyEntrance("a", proxies, TIMEOUT_MILLIS, refusals)
                 .read(channel, () -> opened[0] = true);
         for (int from = 0; from < data.length && channel.isOpen(); from += pieceBytes) {
             int to = Math.min(data.length, from + pieceBytes);

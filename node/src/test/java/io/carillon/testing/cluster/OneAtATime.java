@@ -22,9 +22,21 @@ public final class OneAtATime implements AutoCloseable {
 
     /** That of the whole run for tests of that kind, which run beside those of other kinds. */
     public static OneAtATime of(ExtensionContext context, Class<?> testsWith) {
-        return context.getRoot()
-                .getStore(ExtensionContext.Namespace.create(OneAtATime.class))
-                .computeIfAbsent(testsWith, _ -> new OneAtATime(), OneAtATime.class);
+        return in(context.getRoot(), testsWith);
+    }
+
+    /** That of the test's class: what is there ends with it. */
+    static OneAtATime ofClass(ExtensionContext context) {
+        ExtensionContext level = context;
+        while (level.getTestMethod().isPresent()) {
+            level = level.getParent().orElseThrow();
+        }
+        return in(level, OneAtATime.class);
+    }
+
+    private static OneAtATime in(ExtensionContext level, Class<?> key) {
+        return level.getStore(ExtensionContext.Namespace.create(OneAtATime.class))
+                .computeIfAbsent(key, _ -> new OneAtATime(), OneAtATime.class);
     }
 
     /** The current one if it is of that kind, else a new one. */

@@ -102,10 +102,11 @@ public final class RunningCluster implements BeforeEachCallback, AfterTestExecut
         }
     }
 
-    /** One for the shared nodes and one for all others: see {@link WithOwnClusters}. */
+    /** The shared nodes live as long as the run, others as their test class. */
     private OneAtATime slot(ExtensionContext context) {
-        return OneAtATime.of(
-                context, settings.equals(SHARED) ? RunningCluster.class : WithOwnClusters.class);
+        return settings.equals(SHARED)
+                ? OneAtATime.of(context, RunningCluster.class)
+                : OneAtATime.ofClass(context);
     }
 
     private Site open() {

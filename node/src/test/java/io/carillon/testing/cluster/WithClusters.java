@@ -1,5 +1,6 @@
 package io.carillon.testing.cluster;
 
+import io.carillon.testing.WithOwnNodes;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The tests of a class use {@link RunningCluster#three}, and mostly wait for it: one such class at
- * a time, beside those {@link WithOwnClusters} and those without.
+ * a time, beside those {@link WithOwnNodes} and those without.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -8,23 +8,34 @@ import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import java.net.SocketAddress;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a stream that a peer has opened. */
 final class AcceptedWire implements Wire {
     private final ServerCall<Frame, Frame> call;
+    private final Consumer<SocketAddress> known;
     private @Nullable WireEnd end;
     private boolean closed;
 
-    private AcceptedWire(ServerCall<Frame, Frame> call) {
+    private AcceptedWire(ServerCall<Frame, Frame> call, Consumer<SocketAddress> known) {
         this.call = call;
+        this.known = known;
     }
 
-    /** Takes a stream that has just begun; returns what gRPC is to tell. */
+    /**
+     * Takes a stream that has just begun; returns what gRPC is to tell.
+     *
+     * @param known told the address of the peer once it has shown who it is
+     */
     static ServerCall.Listener<Frame> take(
-            ServerCall<Frame, Frame> call, Loop loop, PeerLinks links) {
+            ServerCall<Frame, Frame> call,
+            Loop loop,
+            PeerLinks links,
+            Consumer<SocketAddress> known) {
         call.sendHeaders(new Metadata());
-        AcceptedWire wire = new AcceptedWire(call);
+        AcceptedWire wire = new AcceptedWire(call, known);
         WireEnd end = new WireEnd(loop, links.accept(wire));
         wire.end = end;
         return new ServerCall.Listener<Frame>() {
@@ -86,8 +97,20 @@ final class AcceptedWire implements Wire {
     }
 
     @Override
+    public void known() {
+        SocketAddress from = address();
+        if (from != null) {
+            known.accept(from);
+        }
+    }
+
+    @Override
     public String remote() {
-        return String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        return String.valueOf(address());
+    }
+
+    private @Nullable SocketAddress address() {
+        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
     }
 
     private void finish(Status status) {

@@ -11,6 +11,8 @@ import io.grpc.Server;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -42,6 +44,7 @@ public final class GrpcLinks implements AutoCloseable {
             IoLoop io,
             InetSocketAddress bind,
             Credentials credentials,
+            ChannelHandler entrance,
             LinkIdentity self,
             LinkSettings settings,
             PeerHandler handler,
@@ -59,12 +62,17 @@ public final class GrpcLinks implements AutoCloseable {
                         handler,
                         listener,
                         new SplittableRandom());
-        ServerCallHandler<Frame, Frame> streams = (call, _) -> AcceptedWire.take(call, loop, links);
+        ServerChannel socket = io.newServerChannel();
+        socket.pipeline().addLast(entrance);
+        ServerCallHandler<Frame, Frame> streams =
+                (call, _) ->
+                        AcceptedWire.take(
+                                call, loop, links, socket.pipeline()::fireUserEventTriggered);
         this.server =
                 NettyServerBuilder.forAddress(bind, credentials.server())
                         .bossEventLoopGroup(io.group())
                         .workerEventLoopGroup(io.group())
-                        .channelType(io.serverChannel())
+                        .channelFactory(() -> socket)
                         .directExecutor()
                         .flowControlWindow(FLOW_CONTROL_BYTES)
                         .maxInboundMessageSize(settings.frameBytesMax())
@@ -86,11 +94,14 @@ public final class GrpcLinks implements AutoCloseable {
      *
      * @param bind port 0 means any free one
      * @param tls how nodes prove themselves; empty for plain connections
+     * @param entrance stands at the listening socket, where it sees each connection; an event tells
+     *     it the address of each peer that has shown who it is
      * @throws LinkException if the address cannot be bound, or a file is no good
      */
     public static GrpcLinks start(
             InetSocketAddress bind,
             Optional<LinkTls> tls,
+            ChannelHandler entrance,
             LinkIdentity self,
             LinkSettings settings,
             PeerHandler handler,
@@ -100,7 +111,8 @@ public final class GrpcLinks implements AutoCloseable {
         Credentials credentials = new Credentials(tls);
         IoLoop io = IoLoop.start();
         try {
-            return new GrpcLinks(io, bind, credentials, self, settings, handler, listener);
+            return new GrpcLinks(
+                    io, bind, credentials, entrance, self, settings, handler, listener);
         } catch (IOException | RuntimeException e) {
             io.stop();
             Throwable cause = e.getCause() == null ? e : e.getCause();

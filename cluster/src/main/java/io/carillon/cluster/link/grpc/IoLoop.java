@@ -1,6 +1,7 @@
 package io.carillon.cluster.link.grpc;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 record IoLoop(
         EventLoopGroup group,
         Class<? extends Channel> channel,
-        Class<? extends ServerChannel> serverChannel) {
+        ChannelFactory<? extends ServerChannel> serverChannels) {
     private static final long STOP_TIMEOUT_SECONDS = 5;
 
     static IoLoop start() {
@@ -31,15 +32,20 @@ record IoLoop(
                 ? new IoLoop(
                         new MultiThreadIoEventLoopGroup(1, threads, EpollIoHandler.newFactory()),
                         EpollSocketChannel.class,
-                        EpollServerSocketChannel.class)
+                        EpollServerSocketChannel::new)
                 : new IoLoop(
                         new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory()),
                         NioSocketChannel.class,
-                        NioServerSocketChannel.class);
+                        NioServerSocketChannel::new);
     }
 
     EventLoop loop() {
         return group.next(); // there is one
+    }
+
+    /** A socket to listen at, which is not bound yet. */
+    ServerChannel newServerChannel() {
+        return serverChannels.newChannel();
     }
 
     /** Ends it once its tasks are done; gives up after five seconds. */

@@ -13,6 +13,7 @@ import io.carillon.cluster.link.Message;
 import io.carillon.cluster.link.PeerHandler;
 import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.PeerListener;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,15 @@ final class GrpcNode implements PeerHandler, PeerListener, AutoCloseable {
     GrpcNode(String name, int port, LinkIdentity identity, Optional<LinkTls> tls)
             throws LinkException {
         this.name = name;
-        this.grpc = GrpcLinks.start(local(port), tls, identity, QUICK, this, this);
+        this.grpc =
+                GrpcLinks.start(
+                        local(port),
+                        tls,
+                        new ChannelInboundHandlerAdapter(),
+                        identity,
+                        QUICK,
+                        this,
+                        this);
     }
 
     static GrpcNode start(String name) throws LinkException {

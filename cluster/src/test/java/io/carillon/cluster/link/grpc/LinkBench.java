@@ -11,6 +11,7 @@ import io.carillon.cluster.link.Message;
 import io.carillon.cluster.link.PeerHandler;
 import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.PeerListener;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
@@ -108,6 +109,7 @@ final class LinkBench {
         return GrpcLinks.start(
                 GrpcNode.local(0),
                 tls,
+                new ChannelInboundHandlerAdapter(),
                 GrpcNode.identity(name, "bench", 1),
                 LinkSettings.DEFAULTS,
                 end,

@@ -1,7 +1,9 @@
 package io.carillon.cluster.replication.raft;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -63,12 +65,23 @@ class RaftFuzzTest {
                                         raft(MESSAGES.electNow(SENDER, 2, place)),
                                         new Message.Fetch(2, 3, 4),
                                         new Message.Part(2, 3, 4, 5, 1, true, new byte[] {0}),
+                                        new Message.Part(2, 3, 5, 5, 1, false, rows()),
                                         new Message.Digest(2, 3, 4))
                                 .map(each -> write(List.of(each))),
                         Stream.of(
                                 new Word.Ask().toFrame(),
                                 new Word.Notice(GENERATION, true).toFrame()))
                 .map(each -> Arguments.of((Object) each));
+    }
+
+    private static byte[] rows() {
+        byte[] space = RaftLog.SPACE.name().getBytes(US_ASCII);
+        return new FieldWriter(64)
+                .putByte(space.length)
+                .putRest(space)
+                .putSized(new byte[] {1})
+                .putSized(new byte[] {2, 3})
+                .toBytes();
     }
 
     private static Message raft(RaftMessage message) {
@@ -101,8 +114,22 @@ class RaftFuzzTest {
             assertEquals(word, Word.read(word.toFrame()));
             return;
         }
+        for (Message each : messages) {
+            if (each instanceof Message.Part part) {
+                readRows(part.rows());
+            }
+        }
         byte[] written = write(messages);
         assertArrayEquals(written, write(FRAMES.read(written).messages()));
+    }
+
+    /** The state that a replica is filled with. */
+    private static void readRows(byte[] rows) {
+        try (Batch batch = new MemoryStore(List.of(RaftLog.SPACE)).newBatch()) {
+            StateRows.putTo(batch, rows);
+        } catch (IllegalArgumentException | StorageException e) {
+            assertNotNull(e.getMessage());
+        }
     }
 
     /** An input has rows: one byte that says which, two with the length, and the value. */

@@ -92,7 +92,7 @@ public final class SnPackets {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static byte[] bytes(String hex) {
+    public static byte[] bytes(String hex) {
         return HexFormat.ofDelimiter(" ").parseHex(hex);
     }
 

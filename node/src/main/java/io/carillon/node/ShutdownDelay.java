@@ -1,0 +1,40 @@
+package io.carillon.node;
+
+import io.carillon.metrics.Readiness;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a stop begins: the node says that it is not ready and serves on until load balancers have
+ * noticed. Else the clients that they go on sending would find nobody, and connect once more.
+ */
+final class ShutdownDelay implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
+
+    private final Readiness readiness;
+    private final long millis;
+
+    ShutdownDelay(Readiness readiness, long millis) {
+        this.readiness = readiness;
+        this.millis = millis;
+    }
+
+    /** Returns when the delay is over; at once if the node was not ready, which is known then. */
+    @Override
+    public void close() {
+        boolean wasReady = readiness.reasons().isEmpty();
+        readiness.notReady("stop", "the node is stopping");
+        if (!wasReady || millis == 0) {
+            return;
+        }
+        LOG.info("clients are let in for {} ms more (node.shutdownDelay)", millis);
+        try {
+            // Nobody counts down: this is a wait that only an interruption ends earlier.
+            new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
