@@ -53,9 +53,7 @@ final class TextFilesTest {
                     "io.carillon.api.cli.Restoration",
                     "io.carillon.api.cli.connect.SocketTable",
                     "io.carillon.storage.rocks.DataDirectory",
-                    "io.carillon.storage.rocks.Diagnosis",
-                    // For tests: in a jar that the modules share.
-                    "io.carillon.generated.GeneratedFile");
+                    "io.carillon.storage.rocks.Diagnosis");
 
     /** All others go through {@link io.carillon.api.text.TextFile}. */
     @ArchTest
@@ -65,6 +63,9 @@ final class TextFilesTest {
                             describe(
                                     "don't read files of programs",
                                     (JavaClass type) -> !OF_PROGRAMS.contains(type.getName())))
+                    .and()
+                    // For tests: in a jar that the modules share.
+                    .resideOutsideOfPackage("io.carillon.generated")
                     .should()
                     .callMethodWhere(
                             describe(
