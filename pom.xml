@@ -615,6 +615,10 @@
         <configuration>
           <!-- Every buffer is watched; those of *IT are in nodes, which watch them by themselves. -->
           <argLine>${carillon.test.jvmArgs} -Dio.netty.leakDetection.level=paranoid</argLine>
+          <systemPropertyVariables>
+            <!-- Lets a test's client ask for short TLS records, as small devices do. -->
+            <jsse.enableMFLExtension>true</jsse.enableMFLExtension>
+          </systemPropertyVariables>
           <!-- Many tests wait more than they compute: two cores take four. -->
           <forkCount>4</forkCount>
           <!-- So that -Dtest=NAME may be given for all modules at once. -->

@@ -56,6 +56,8 @@ listeners:
       #protocols: TLSv1.2, TLSv1.3
       # Cipher suites that clients may use; without it those known as safe
       #ciphers: TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384
+      # Whether devices that ask for short TLS records (RFC 6066, RFC 8449) get them
+      #smallRecords: true
   #sensors:
     #type: mqttsn
     #bind: 0.0.0.0:1884

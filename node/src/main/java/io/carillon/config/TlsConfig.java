@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param clientCrl their revocation lists; empty if they revoke nothing
  * @param protocols such as TLSv1.3; never empty
  * @param ciphers empty for those that the TLS library holds to be safe
+ * @param smallRecords whether clients that ask for short records get them
  */
 public record TlsConfig(
         Path certificate,
@@ -23,7 +24,8 @@ public record TlsConfig(
         Optional<Path> clientCrl,
         ClientAuth clientAuth,
         List<String> protocols,
-        List<String> ciphers) {
+        List<String> ciphers,
+        boolean smallRecords) {
 
     @Override
     public String toString() {

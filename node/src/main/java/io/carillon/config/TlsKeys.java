@@ -65,6 +65,13 @@ final class TlsKeys {
                     "TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384",
                     "Cipher suites that clients may use; without it those known as safe");
 
+    static final Key<Boolean> SMALL_RECORDS =
+            Key.of(
+                    PREFIX + "smallRecords",
+                    Types.BOOLEAN,
+                    "true",
+                    "Whether devices that ask for short TLS records (RFC 6066, RFC 8449) get them");
+
     static final List<Key<?>> ALL =
             List.of(
                     CERTIFICATE,
@@ -74,10 +81,11 @@ final class TlsKeys {
                     CLIENT_AUTH,
                     CLIENT_CRL,
                     PROTOCOLS,
-                    CIPHERS);
+                    CIPHERS,
+                    SMALL_RECORDS);
 
     /** DTLS is 1.2, with the cipher suites that Java takes for safe. */
-    static final List<Key<?>> OF_STREAMS = List.of(PROTOCOLS, CIPHERS);
+    static final List<Key<?>> OF_STREAMS = List.of(PROTOCOLS, CIPHERS, SMALL_RECORDS);
 
     private TlsKeys() {}
 
@@ -114,7 +122,8 @@ final class TlsKeys {
                         clientCrl,
                         clientAuth,
                         values.find(PROTOCOLS, PROTOCOLS.path(name)).orElseThrow(),
-                        values.find(CIPHERS, CIPHERS.path(name)).orElse(List.of())));
+                        values.find(CIPHERS, CIPHERS.path(name)).orElse(List.of()),
+                        values.find(SMALL_RECORDS, SMALL_RECORDS.path(name)).orElseThrow()));
     }
 
     private static Optional<Path> file(

@@ -67,7 +67,8 @@ final class AdmittanceTest {
                                         Optional.empty(),
                                         clientAuth,
                                         List.of("TLSv1.3"),
-                                        List.of())),
+                                        List.of(),
+                                        true)),
                         Optional.empty());
         AuthConfig auth =
                 new AuthConfig(

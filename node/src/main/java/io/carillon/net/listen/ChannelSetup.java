@@ -9,7 +9,6 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,11 +79,8 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
                 gate.link(channel);
             }
         } else if (tls != null) {
-            SslHandler handler = tls.newHandler(channel.alloc());
-            pipeline.addLast(handler);
-            pipeline.addLast(
-                    new TlsOutcome(
-                            listener.name(), handler, tls.certified(), counts.tlsFailures()));
+            pipeline.addLast(new ClientHelloHandler(tls));
+            pipeline.addLast(new TlsOutcome(tls, counts.tlsFailures()));
         }
         if (listener.type().isWebSocket()) {
             pipeline.addLast(

@@ -4,17 +4,18 @@ import io.carillon.config.TlsConfig;
 import io.carillon.loop.AnyThread;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * TLS of one listener, by BoringSSL where it loads, else by Java's own engine. {@link #reload}
  * takes up changed files for new connections; if they are not good, the old ones stay in force.
+ * BoringSSL ignores max_fragment_length, so a client that sends it gets Java's engine.
  *
  * <p>Engines and contexts of BoringSSL are counted and freed with their last user: finalizers would
  * keep each engine until the collector has found it twice. Clients resume sessions by tickets (1.3)
@@ -37,6 +39,7 @@ final class TlsContext implements AutoCloseable {
     private final long handshakeTimeoutMillis;
     private final CertifiedChannels certified;
     private volatile SslContext context;
+    private volatile SslContext fragmenting;
     private volatile TlsMaterial material;
     private @Nullable SslContext replaced;
     private boolean closed;
@@ -48,7 +51,8 @@ final class TlsContext implements AutoCloseable {
         this.config = config;
         this.handshakeTimeoutMillis = handshakeTimeoutMillis;
         this.material = TlsMaterial.read(config);
-        this.context = build(config, material);
+        this.context = build(config, material, fastestProvider());
+        this.fragmenting = build(config, material, SslProvider.JDK);
         this.expiry = material.expiry();
         this.certified = new CertifiedChannels(config.clientCrl().isPresent(), material.revoked());
         warn(material);
@@ -70,10 +74,17 @@ final class TlsContext implements AutoCloseable {
         return OpenSsl.isAvailable() ? OpenSsl.versionString() : "the JDK's TLS";
     }
 
-    SslHandler newHandler(ByteBufAllocator allocator) {
-        SslHandler handler = context.newHandler(allocator);
-        handler.setHandshakeTimeout(handshakeTimeoutMillis, TimeUnit.MILLISECONDS);
+    SslHandler newHandler(ByteBufAllocator allocator, RecordLimit asked) {
+        RecordLimit limit = config.smallRecords() ? asked : RecordLimit.NONE;
+        SslHandler handler = (limit.fragmentLength() ? fragmenting : context).newHandler(allocator);
+        handler.setWrapDataSize(limit.dataBytesMax());
+        handler.setHandshakeTimeoutMillis(
+                0); // TlsOutcome has counted since the connection was accepted
         return handler;
+    }
+
+    long handshakeTimeoutMillis() {
+        return handshakeTimeoutMillis;
     }
 
     /** The files as they were read last, for DTLS: that has engines of its own. */
@@ -113,11 +124,13 @@ final class TlsContext implements AutoCloseable {
         }
         try {
             TlsMaterial read = TlsMaterial.read(config);
-            SslContext fresh = build(config, read);
+            SslContext freshFragmenting = build(config, read, SslProvider.JDK);
+            SslContext fresh = build(config, read, fastestProvider());
             // A loop may be about to use the one in force: it is let go when it is replaced twice.
             ReferenceCountUtil.release(replaced);
             replaced = context;
             context = fresh;
+            fragmenting = freshFragmenting;
             material = read;
             expiry = read.expiry();
             LOG.info(
@@ -152,13 +165,15 @@ final class TlsContext implements AutoCloseable {
         }
     }
 
-    private static SslContext build(TlsConfig config, TlsMaterial material) throws TlsException {
+    private static SslProvider fastestProvider() {
+        return OpenSsl.isAvailable() ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK;
+    }
+
+    private static SslContext build(TlsConfig config, TlsMaterial material, SslProvider provider)
+            throws TlsException {
         SslContextBuilder builder =
                 SslContextBuilder.forServer(material.server().key(), material.server().chain())
-                        .sslProvider(
-                                OpenSsl.isAvailable()
-                                        ? SslProvider.OPENSSL_REFCNT
-                                        : SslProvider.JDK)
+                        .sslProvider(provider)
                         .protocols(config.protocols())
                         .clientAuth(
                                 switch (config.clientAuth()) {
@@ -172,7 +187,12 @@ final class TlsContext implements AutoCloseable {
             builder.trustManager(material.clientCas());
         }
         if (!config.ciphers().isEmpty()) {
-            builder.ciphers(config.ciphers());
+            // Java's engine fails each handshake for a name that only BoringSSL knows.
+            builder.ciphers(
+                    config.ciphers(),
+                    provider == fastestProvider()
+                            ? IdentityCipherSuiteFilter.INSTANCE
+                            : SupportedCipherSuiteFilter.INSTANCE);
         }
         try {
             return builder.build();

@@ -6,7 +6,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,16 +21,25 @@ import org.slf4j.LoggerFactory;
 final class TlsOutcome extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
 
-    private final String listener;
-    private final SslHandler tls;
-    private final CertifiedChannels certified;
+    private final TlsContext tls;
     private final LongAdder failures;
+    private @Nullable Future<?> timeout;
 
-    TlsOutcome(String listener, SslHandler tls, CertifiedChannels certified, LongAdder failures) {
-        this.listener = listener;
+    TlsOutcome(TlsContext tls, LongAdder failures) {
         this.tls = tls;
-        this.certified = certified;
         this.failures = failures;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        long millis = tls.handshakeTimeoutMillis();
+        Runnable late = () -> refuse(context, "handshake timed out after " + millis + "ms");
+        timeout = context.executor().schedule(late, millis, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        stopTimeout();
     }
 
     @Override
@@ -35,22 +47,38 @@ final class TlsOutcome extends ChannelInboundHandlerAdapter {
         if (!(event instanceof SslHandshakeCompletionEvent outcome)) {
             context.fireUserEventTriggered(event);
         } else if (outcome.isSuccess()) {
-            certified.add(context.channel(), tls.engine().getSession());
+            SslHandler handler = context.pipeline().get(SslHandler.class);
+            tls.certified().add(context.channel(), handler.engine().getSession());
             context.pipeline().remove(this);
         } else if (outcome.cause() instanceof ClosedChannelException) {
             // It went away by itself, as balancers do that only look whether somebody listens.
             LOG.debug(
                     "listener {}: {} left before the end of the TLS handshake",
-                    listener,
+                    tls.listener(),
                     ClientAddress.text(context.channel()));
         } else {
-            failures.increment();
-            LOG.info(
-                    "listener {} refused {}: the TLS handshake failed: {}",
-                    listener,
-                    ClientAddress.text(context.channel()),
-                    reason(outcome.cause()));
-            context.close();
+            refuse(context, reason(outcome.cause()));
+        }
+    }
+
+    private void refuse(ChannelHandlerContext context, String reason) {
+        if (timeout == null) {
+            return; // closing fails the handshake once more
+        }
+        stopTimeout();
+        failures.increment();
+        LOG.info(
+                "listener {} refused {}: the TLS handshake failed: {}",
+                tls.listener(),
+                ClientAddress.text(context.channel()),
+                reason);
+        context.close();
+    }
+
+    private void stopTimeout() {
+        if (timeout != null) {
+            timeout.cancel(false);
+            timeout = null;
         }
     }
 

@@ -4,9 +4,9 @@
  *
  * <p>{@link io.carillon.net.listen.Listeners} binds all listeners or none. The pipeline of an
  * accepted channel, from the network upwards: {@code ProxyHeader} until that is read, where clients
- * come through proxies; {@code SslHandler} and {@code TlsOutcome} where the listener has TLS;
- * {@code HttpServerCodec} and {@code WebSocketGate}, replaced by {@code WebSocketBytes}, where it
- * speaks WebSocket; then the connection.
+ * come through proxies; {@code ClientHelloHandler}, replaced by {@code SslHandler}, and {@code
+ * TlsOutcome} where the listener has TLS; {@code HttpServerCodec} and {@code WebSocketGate},
+ * replaced by {@code WebSocketBytes}, where it speaks WebSocket; then the connection.
  */
 @NullMarked
 package io.carillon.net.listen;
