@@ -5,10 +5,10 @@ import io.carillon.check.history.HistoryFile;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
 import io.carillon.check.load.Brokers;
+import io.carillon.check.load.ClientPlans;
 import io.carillon.check.load.Drain;
 import io.carillon.check.load.Load;
 import io.carillon.check.load.Plan;
-import io.carillon.check.load.Population;
 import io.carillon.check.load.Stage;
 import io.carillon.check.load.Witness;
 import io.carillon.check.nemesis.FaultKind.Takes;
@@ -124,7 +124,7 @@ final class Check {
 
     private void load(Brokers brokers, @Nullable Site site)
             throws CompareException, IOException, InterruptedException {
-        List<Plan> plans = Population.of(run, options.rate(), options.shared());
+        List<Plan> plans = ClientPlans.of(run, options.rate(), options.shared());
         try (HistoryFile file = new HistoryFile(history);
                 Stage stage =
                         new Stage(

@@ -36,14 +36,14 @@ public final class ClusterBenchMain {
 
     private final Project project;
     private final Page page = new Page();
-    private final Moments moments;
+    private final Timings timings;
     private final Loads loads;
     private final boolean quick;
 
     private ClusterBenchMain(Project project, boolean quick) {
         this.project = project;
         this.quick = quick;
-        this.moments = new Moments(project, page);
+        this.timings = new Timings(project, page);
         this.loads = new Loads(project, page, quick ? 5 : 20);
     }
 
@@ -103,7 +103,7 @@ public final class ClusterBenchMain {
     private void measure(Set<String> parts)
             throws CompareException, IOException, InterruptedException {
         if (parts.contains("form")) {
-            moments.form(quick ? 2 : 5);
+            timings.form(quick ? 2 : 5);
         }
         if (parts.contains("cross")) {
             cross();
@@ -170,8 +170,8 @@ public final class ClusterBenchMain {
                 "idle memory of a node, %s: %,d MiB"
                         .formatted(
                                 where, (nodes.usage().residentBytes() / nodes.all().size()) >> 20));
-        moments.takeover(nodes, where, quick ? 300 : 3_000);
-        moments.subscribe(nodes, where, quick ? 200 : 1_000);
+        timings.takeover(nodes, where, quick ? 300 : 3_000);
+        timings.subscribe(nodes, where, quick ? 200 : 1_000);
     }
 
     private void three(Set<String> parts)
@@ -181,10 +181,10 @@ public final class ClusterBenchMain {
                 one("three nodes", nodes);
             }
             if (parts.contains("drain")) {
-                moments.drain(nodes, quick ? 1_000 : 10_000);
+                timings.drain(nodes, quick ? 1_000 : 10_000);
             }
             if (parts.contains("failover")) {
-                moments.failover(nodes, quick ? 3 : 20);
+                timings.failover(nodes, quick ? 3 : 20);
             }
         }
     }

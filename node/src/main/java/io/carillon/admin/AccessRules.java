@@ -6,10 +6,10 @@ import io.carillon.api.v1.AclRuling;
 import io.carillon.api.v1.CheckAclRequest;
 import io.carillon.api.v1.ReloadedAcl;
 import io.carillon.auth.Access;
+import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Proof;
-import io.carillon.auth.Ruling;
 import io.carillon.auth.acl.AclFile;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
@@ -49,20 +49,21 @@ public record AccessRules(String node, Access access, Optional<AclFile> file) {
         if (asked.getQos() < 0 || asked.getQos() > 2) {
             throw new Refused(Code.INVALID_ARGUMENT, "QoS is 0, 1 or 2, not " + asked.getQos());
         }
-        Ruling ruling;
+        AccessDecision decision;
         try {
-            ruling = ruling(asked, identity(asked), QoS.of(asked.getQos()));
+            decision = decision(asked, identity(asked), QoS.of(asked.getQos()));
         } catch (InvalidTopic e) {
             throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         }
         return AclRuling.newBuilder()
                 .setNode(node)
-                .setAllowed(ruling.allowed())
-                .setBy(ruling.by().isEmpty() ? "there are no access rules" : ruling.by())
+                .setAllowed(decision.allowed())
+                .setBy(decision.by().isEmpty() ? "there are no access rules" : decision.by())
                 .build();
     }
 
-    private Ruling ruling(CheckAclRequest asked, Identity identity, QoS qos) throws Refused {
+    private AccessDecision decision(CheckAclRequest asked, Identity identity, QoS qos)
+            throws Refused {
         return switch (asked.getAction()) {
             case PUBLISH ->
                     Permission.whyPublish(

@@ -1,7 +1,7 @@
 package io.carillon.admin;
 
 import com.google.rpc.Code;
-import io.carillon.admin.reply.Shown;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.BackupProgress;
 import io.carillon.api.v1.ListBackupsResponse;
@@ -193,7 +193,7 @@ public final class Backups {
         return StoredBackup.newBuilder()
                 .setName(folder.getFileName().toString())
                 .setPath(folder.toString())
-                .setMade(Shown.time(millis))
+                .setMade(AdminViews.time(millis))
                 .setBytes(bytes(folder))
                 .setNode(about.getProperty("node", ""))
                 .setVersion(about.getProperty("version", ""))

@@ -2,7 +2,7 @@ package io.carillon.admin;
 
 import com.google.protobuf.Timestamp;
 import com.google.rpc.Code;
-import io.carillon.admin.reply.Shown;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.Refused;
 import io.carillon.api.between.TakeBan;
 import io.carillon.api.v1.ListBansRequest;
@@ -38,9 +38,9 @@ public record BanAnswers(Bans bans, InstantSource clock) {
                         .setKind(io.carillon.api.v1.Ban.Kind.valueOf(ban.kind().toString()))
                         .setValue(ban.value())
                         .setReason(ban.reason())
-                        .setSince(Shown.time(ban.sinceMillis()));
+                        .setSince(AdminViews.time(ban.sinceMillis()));
         if (ban.untilMillis() != Ban.FOREVER) {
-            described.setUntil(Shown.time(ban.untilMillis()));
+            described.setUntil(AdminViews.time(ban.untilMillis()));
         }
         return described.build();
     }

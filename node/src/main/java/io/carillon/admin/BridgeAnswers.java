@@ -1,6 +1,6 @@
 package io.carillon.admin;
 
-import io.carillon.admin.reply.Shown;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.v1.Bridge;
 import io.carillon.api.v1.ListBridgesResponse;
 import io.carillon.bridge.BridgeState;
@@ -26,7 +26,7 @@ public record BridgeAnswers(String node, Map<String, BridgeState> bridges) {
         return bridge.setNode(node)
                 .setConnected(standing.connected())
                 .setRemote(standing.remote())
-                .setSince(Shown.time(standing.sinceMillis()))
+                .setSince(AdminViews.time(standing.sinceMillis()))
                 .setProblem(standing.problem())
                 .setMessagesOut(state.out().passed().sum())
                 .setMessagesIn(state.in().passed().sum())

@@ -18,7 +18,7 @@ public final class Access {
     private final Authenticator authenticator;
     private final Map<String, EnhancedAuthenticator> methods;
     private final Authorizer authorizer;
-    private final Exclusions exclusions;
+    private final BanCheck banCheck;
     private final ClientIdRule clientIds;
 
     /**
@@ -30,9 +30,9 @@ public final class Access {
             Authenticator authenticator,
             List<EnhancedAuthenticator> methods,
             Authorizer authorizer,
-            Exclusions exclusions,
+            BanCheck banCheck,
             ClientIdRule clientIds) {
-        this.exclusions = exclusions;
+        this.banCheck = banCheck;
         this.clientIds = clientIds;
         this.authenticator = authenticator;
         this.methods =
@@ -48,19 +48,19 @@ public final class Access {
             Authenticator authenticator,
             List<EnhancedAuthenticator> methods,
             Authorizer authorizer) {
-        this(authenticator, methods, authorizer, Exclusions.NONE, ClientIdRule.NONE);
+        this(authenticator, methods, authorizer, BanCheck.NONE, ClientIdRule.NONE);
     }
 
     /** Checks a client that named no authentication method. The answer comes once, any thread. */
-    public void authenticate(Login login, Consumer<Verdict.Final> answer) {
-        String reason = exclusions.ofClient(login.clientId(), login.address());
+    public void authenticate(Login login, Consumer<AuthResult.Final> answer) {
+        String reason = banCheck.ofClient(login.clientId(), login.address());
         if (reason != null) {
             answer.accept(banned(reason));
         } else {
             authenticator.authenticate(
                     login,
                     verdict -> {
-                        Verdict.Refused refused = excluded(login, verdict);
+                        AuthResult.Refused refused = excluded(login, verdict);
                         answer.accept(refused == null ? verdict : refused);
                     });
         }
@@ -69,18 +69,18 @@ public final class Access {
     /** Begins an enhanced authentication; one by an unknown method is refused at its first step. */
     public EnhancedAuthenticator.Exchange begin(String method, Login login) {
         EnhancedAuthenticator known = methods.get(method);
-        String reason = exclusions.ofClient(login.clientId(), login.address());
+        String reason = banCheck.ofClient(login.clientId(), login.address());
         if (known == null || reason != null) {
-            Verdict refused = reason == null ? unknown(method) : banned(reason);
+            AuthResult refused = reason == null ? unknown(method) : banned(reason);
             return (_, answer) -> answer.accept(refused);
         }
         EnhancedAuthenticator.Exchange exchange = known.begin(login);
         return (data, answer) ->
                 exchange.step(
                         data,
-                        verdict -> {
-                            Verdict.Refused refused = excluded(login, verdict);
-                            answer.accept(refused == null ? verdict : refused);
+                        result -> {
+                            AuthResult.Refused refused = excluded(login, result);
+                            answer.accept(refused == null ? result : refused);
                         });
     }
 
@@ -88,15 +88,17 @@ public final class Access {
      * Why a client that was let in has to go: it was banned meanwhile, or what it has proven counts
      * no longer. Null if it may stay.
      */
-    public Verdict.@Nullable Refused whyExpelled(Identity identity) {
-        String reason = exclusions.ofClient(identity.clientId(), identity.address());
+    public AuthResult.@Nullable Refused whyExpelled(Identity identity) {
+        String reason = banCheck.ofClient(identity.clientId(), identity.address());
         String user = identity.userName();
-        String banned = reason != null || user == null ? reason : exclusions.ofUser(user);
+        String banned = reason != null || user == null ? reason : banCheck.ofUser(user);
         if (banned != null) {
-            return new Verdict.Refused(ReasonCode.ADMINISTRATIVE_ACTION, banned);
+            return new AuthResult.Refused(ReasonCode.ADMINISTRATIVE_ACTION, banned);
         }
         String withdrawn = identity.proof().whyWithdrawn();
-        return withdrawn == null ? null : new Verdict.Refused(ReasonCode.NOT_AUTHORIZED, withdrawn);
+        return withdrawn == null
+                ? null
+                : new AuthResult.Refused(ReasonCode.NOT_AUTHORIZED, withdrawn);
     }
 
     public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
@@ -118,12 +120,12 @@ public final class Access {
     }
 
     /** Why {@link #mayPublish} answers as it does. */
-    public Ruling whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
+    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
         return authorizer.whyPublish(identity, topic, qos, retain);
     }
 
     /** Why {@link #maySubscribe} answers as it does. */
-    public Ruling whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
+    public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
         return authorizer.whySubscribe(identity, filter, qos);
     }
 
@@ -136,23 +138,23 @@ public final class Access {
      * What becomes of a client that has proven who it is, and is not let in for that, or not under
      * its client id; else null.
      */
-    private Verdict.@Nullable Refused excluded(Login login, Verdict verdict) {
-        if (!(verdict instanceof Verdict.Accepted accepted)) {
+    private AuthResult.@Nullable Refused excluded(Login login, AuthResult result) {
+        if (!(result instanceof AuthResult.Accepted accepted)) {
             return null;
         }
         Identity identity = accepted.identity();
         String user = identity.userName();
-        String reason = user == null ? null : exclusions.ofUser(user);
+        String reason = user == null ? null : banCheck.ofUser(user);
         return reason == null ? clientIds.refusal(login, identity) : banned(reason);
     }
 
-    private static Verdict.Refused banned(String reason) {
-        return new Verdict.Refused(ReasonCode.BANNED, reason);
+    private static AuthResult.Refused banned(String reason) {
+        return new AuthResult.Refused(ReasonCode.BANNED, reason);
     }
 
-    private static Verdict unknown(String method) {
+    private static AuthResult unknown(String method) {
         // [MQTT-4.12.0-1]
-        return new Verdict.Refused(
+        return new AuthResult.Refused(
                 ReasonCode.BAD_AUTHENTICATION_METHOD, "unknown authentication method " + method);
     }
 }

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 public record AnonymousAuthenticator(AnonymousPolicy policy) implements Authenticator {
 
     @Override
-    public void authenticate(Login login, Consumer<Verdict.Final> answer) {
+    public void authenticate(Login login, Consumer<AuthResult.Final> answer) {
         answer.accept(verdict(login));
     }
 
-    private Verdict.Final verdict(Login login) {
+    private AuthResult.Final verdict(Login login) {
         return switch (policy) {
-            case TRUE -> new Verdict.Accepted(Identity.anonymous(login));
+            case TRUE -> new AuthResult.Accepted(Identity.anonymous(login));
             case FALSE -> refused(login, "anonymous clients are not allowed");
             case LOOPBACK -> {
                 if (!isLoopback(login.address())
@@ -34,7 +34,7 @@ public record AnonymousAuthenticator(AnonymousPolicy policy) implements Authenti
                 }
                 String header = login.forwardedBy();
                 yield header == null
-                        ? new Verdict.Accepted(Identity.anonymous(login))
+                        ? new AuthResult.Accepted(Identity.anonymous(login))
                         : refused(login, proxied(header));
             }
         };
@@ -49,8 +49,8 @@ public record AnonymousAuthenticator(AnonymousPolicy policy) implements Authenti
                 + " whoever reaches the proxy";
     }
 
-    private static Verdict.Refused refused(Login login, String cause) {
-        return new Verdict.Refused(
+    private static AuthResult.Refused refused(Login login, String cause) {
+        return new AuthResult.Refused(
                 login.hasCredentials()
                         ? ReasonCode.BAD_USER_NAME_OR_PASSWORD
                         : ReasonCode.NOT_AUTHORIZED,

@@ -19,13 +19,13 @@ public record AssignedUsers(Map<String, Map<String, String>> users) implements C
     }
 
     @Override
-    public void check(Login login, Consumer<Optional<Verdict.Final>> answer) {
+    public void check(Login login, Consumer<Optional<AuthResult.Final>> answer) {
         String user = users.getOrDefault(login.listener(), Map.of()).get(login.clientId());
         answer.accept(
                 Optional.ofNullable(user)
                         .map(
                                 name ->
-                                        new Verdict.Accepted(
+                                        new AuthResult.Accepted(
                                                 Identity.forClientId(name, login, Grant.NONE))));
     }
 }

@@ -11,5 +11,5 @@ public interface Authenticator {
      * Checks a client. Called on its event loop, so it must not block: what hashes or asks others
      * does so elsewhere. The answer comes exactly once, now or later, on any thread.
      */
-    void authenticate(Login login, Consumer<Verdict.Final> answer);
+    void authenticate(Login login, Consumer<AuthResult.Final> answer);
 }

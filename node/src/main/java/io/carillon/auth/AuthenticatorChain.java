@@ -17,11 +17,11 @@ public record AuthenticatorChain(List<CredentialCheck> checks, Authenticator oth
     }
 
     @Override
-    public void authenticate(Login login, Consumer<Verdict.Final> answer) {
+    public void authenticate(Login login, Consumer<AuthResult.Final> answer) {
         ask(0, login, answer);
     }
 
-    private void ask(int next, Login login, Consumer<Verdict.Final> answer) {
+    private void ask(int next, Login login, Consumer<AuthResult.Final> answer) {
         if (next == checks.size()) {
             otherwise.authenticate(login, answer);
             return;

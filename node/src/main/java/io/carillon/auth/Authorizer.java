@@ -28,13 +28,13 @@ public interface Authorizer {
     }
 
     /** What {@link #mayPublish} answers, and why; for people. */
-    default Ruling whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        return new Ruling(mayPublish(identity, topic, qos, retain), "");
+    default AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
+        return new AccessDecision(mayPublish(identity, topic, qos, retain), "");
     }
 
     /** What {@link #maySubscribe} answers, and why; for people. */
-    default Ruling whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        return new Ruling(maySubscribe(identity, filter, qos), "");
+    default AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
+        return new AccessDecision(maySubscribe(identity, filter, qos), "");
     }
 
     /** The filter that matches this topic only, whatever it begins with. */

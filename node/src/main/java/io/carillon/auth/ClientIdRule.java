@@ -17,7 +17,7 @@ public record ClientIdRule(ClientIdPolicy policy, boolean certified) {
     public static final ClientIdRule NONE = new ClientIdRule(ClientIdPolicy.ANY, false);
 
     /** Why a client that has proven who it is may not have its client id; null if it may. */
-    Verdict.@Nullable Refused refusal(Login login, Identity identity) {
+    AuthResult.@Nullable Refused refusal(Login login, Identity identity) {
         String clientId = identity.clientId();
         if (policy == ClientIdPolicy.ANY
                 || certified && login.isCertified()
@@ -48,7 +48,7 @@ public record ClientIdRule(ClientIdPolicy policy, boolean certified) {
                 && !Character.isLetterOrDigit(clientId.codePointAt(user.length()));
     }
 
-    private static Verdict.Refused refused(String cause) {
-        return new Verdict.Refused(ReasonCode.CLIENT_IDENTIFIER_NOT_VALID, cause);
+    private static AuthResult.Refused refused(String cause) {
+        return new AuthResult.Refused(ReasonCode.CLIENT_IDENTIFIER_NOT_VALID, cause);
     }
 }

@@ -16,5 +16,5 @@ public interface CredentialCheck {
      * the client shows nothing of this kind, or a user that is not known here: then the next check
      * of the chain decides.
      */
-    void check(Login login, Consumer<Optional<Verdict.Final>> answer);
+    void check(Login login, Consumer<Optional<AuthResult.Final>> answer);
 }

@@ -21,6 +21,6 @@ public interface EnhancedAuthenticator {
          * answer comes exactly once per step, now or later, on any thread; after one that is final
          * there is no further step.
          */
-        void step(byte @Nullable [] data, Consumer<Verdict> answer);
+        void step(byte @Nullable [] data, Consumer<AuthResult> answer);
     }
 }

@@ -106,7 +106,7 @@ public final class FailedAttempts {
     }
 
     /** Why what a client shows is not looked at now, which counts; null if it is. */
-    public Verdict.@Nullable Refused refusal(LoginAttempt attempt) {
+    public AuthResult.@Nullable Refused refusal(LoginAttempt attempt) {
         return isHeldOff(attempt)
                 ? heldOff(
                         "too many wrong passwords for user "
@@ -116,9 +116,9 @@ public final class FailedAttempts {
     }
 
     /** Holds somebody off. */
-    public Verdict.Refused heldOff(String cause) {
+    public AuthResult.Refused heldOff(String cause) {
         heldOff.increment();
-        return new Verdict.Refused(ReasonCode.CONNECTION_RATE_EXCEEDED, cause);
+        return new AuthResult.Refused(ReasonCode.CONNECTION_RATE_EXCEEDED, cause);
     }
 
     private boolean isHeldOff(LoginAttempt attempt) {

@@ -40,7 +40,7 @@ public record GrantedTopics(Authorizer rules) implements Authorizer {
     }
 
     @Override
-    public Ruling whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
+    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
         List<TopicFilter> granted = identity.grant().publish();
         return holds(granted, topic.name())
                 ? rules.whyPublish(identity, topic, qos, retain)
@@ -48,7 +48,7 @@ public record GrantedTopics(Authorizer rules) implements Authorizer {
     }
 
     @Override
-    public Ruling whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
+    public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
         List<TopicFilter> granted = identity.grant().subscribe();
         return holdsAll(granted, filter)
                 ? rules.whySubscribe(identity, filter, qos)
@@ -83,7 +83,7 @@ public record GrantedTopics(Authorizer rules) implements Authorizer {
         return TopicSets.all(filter.pattern(), levelsMax, topic -> holds(granted, topic));
     }
 
-    private static Ruling beyond(@Nullable List<TopicFilter> granted) {
-        return new Ruling(false, "the client's token is for " + granted + " only");
+    private static AccessDecision beyond(@Nullable List<TopicFilter> granted) {
+        return new AccessDecision(false, "the client's token is for " + granted + " only");
     }
 }

@@ -2,7 +2,7 @@ package io.carillon.ban;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.carillon.auth.Exclusions;
+import io.carillon.auth.BanCheck;
 import io.carillon.ban.Ban.Kind;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.TimeOfDay;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /** All bans that this node knows, kept in its store. */
 @AnyThread
-public final class Bans implements Exclusions {
+public final class Bans implements BanCheck {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.ban");
     private static final String PREFIX = "ban/";
     private static final int BANS_MAX = 100_000;

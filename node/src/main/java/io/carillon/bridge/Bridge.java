@@ -37,8 +37,8 @@ final class Bridge implements Link.User {
     private static final long RETAINED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Setup setup;
-    private final Way out;
-    private final Way in;
+    private final BridgeDirection out;
+    private final BridgeDirection in;
     private final BackOff backOff;
     private final Topic stateTopic;
     private final BridgeState state;
@@ -61,7 +61,7 @@ final class Bridge implements Link.User {
 
     private long upSinceNanos;
 
-    Bridge(Setup setup, Way out, Way in, BridgeState state) {
+    Bridge(Setup setup, BridgeDirection out, BridgeDirection in, BridgeState state) {
         this.setup = setup;
         this.out = out;
         this.in = in;
@@ -159,7 +159,7 @@ final class Bridge implements Link.User {
     private void subscribe(Set<String> found, int current) {
         List<String> stale = new ArrayList<>(found);
         stale.removeAll(setup.out().filters());
-        Enrolment.begin(
+        BridgeSubscriber.begin(
                 setup,
                 stale,
                 cause -> {
@@ -181,7 +181,7 @@ final class Bridge implements Link.User {
         List<BindAddress> remotes = setup.config().remote().addresses();
         BindAddress remote = remotes.get(nextRemote++ % remotes.size());
         tried = remote.toString();
-        CompletableFuture<Approach> prepared = new CompletableFuture<>();
+        CompletableFuture<ConnectAttempt> prepared = new CompletableFuture<>();
         Thread.ofPlatform()
                 .daemon()
                 .name("bridge-" + setup.name())
@@ -189,19 +189,19 @@ final class Bridge implements Link.User {
                         () -> {
                             try {
                                 prepared.complete(
-                                        Approach.prepare(setup.config().remote(), remote));
+                                        ConnectAttempt.prepare(setup.config().remote(), remote));
                             } catch (IOException | RuntimeException e) {
                                 prepared.completeExceptionally(e);
                             }
                         });
         onLoop(
                 prepared,
-                (approach, failure) -> {
-                    if (approach != null && current == attempt) {
+                (connectAttempt, failure) -> {
+                    if (connectAttempt != null && current == attempt) {
                         Link opened =
                                 new Link(
                                         setup,
-                                        approach,
+                                        connectAttempt,
                                         out,
                                         in,
                                         asBridge,
@@ -210,8 +210,8 @@ final class Bridge implements Link.User {
                                         this);
                         link = opened;
                         opened.open();
-                    } else if (approach != null) {
-                        approach.release();
+                    } else if (connectAttempt != null) {
+                        connectAttempt.release();
                     } else if (current == attempt) {
                         lost(
                                 "the broker at "

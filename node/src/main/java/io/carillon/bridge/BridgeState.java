@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.LongAdder;
  */
 @AnyThread
 public record BridgeState(
-        AtomicReference<Standing> last, LongAdder failures, WayCounts out, WayCounts in) {
+        AtomicReference<Standing> last,
+        LongAdder failures,
+        DirectionCounts out,
+        DirectionCounts in) {
 
     /**
      * What has happened last.
@@ -31,8 +34,8 @@ public record BridgeState(
         this(
                 new AtomicReference<>(Standing.ELSEWHERE),
                 new LongAdder(),
-                new WayCounts(),
-                new WayCounts());
+                new DirectionCounts(),
+                new DirectionCounts());
     }
 
     public Standing standing() {

@@ -1,9 +1,9 @@
 package io.carillon.bridge;
 
 import io.carillon.auth.Access;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
-import io.carillon.auth.Verdict;
 import io.carillon.config.BridgeConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.codec.DecoderLimits;
@@ -67,8 +67,9 @@ public final class Bridges implements AutoCloseable {
                 (login, answer) ->
                         answer.accept(
                                 sessions.contains(login.clientId())
-                                        ? new Verdict.Accepted(Identity.of(login.clientId(), login))
-                                        : new Verdict.Refused(
+                                        ? new AuthResult.Accepted(
+                                                Identity.of(login.clientId(), login))
+                                        : new AuthResult.Refused(
                                                 ReasonCode.NOT_AUTHORIZED,
                                                 "there is no such bridge")),
                 List.of(),
@@ -94,8 +95,8 @@ public final class Bridges implements AutoCloseable {
         int next = 0;
         for (BridgeConfig config : configs) {
             EventLoop loop = loops.get(next++ % loops.size());
-            Passages out = Passages.out(config.topics());
-            Passages in = Passages.in(config.topics());
+            TopicMappings out = TopicMappings.out(config.topics());
+            TopicMappings in = TopicMappings.in(config.topics());
             Setup setup =
                     new Setup(
                             config,
@@ -115,15 +116,15 @@ public final class Bridges implements AutoCloseable {
     private void start(Setup setup, DecoderLimits limits) {
         BridgeState own = Objects.requireNonNull(states.get(setup.name()));
         LoopMark mark = LoopMark.of(setup.config().remote().clientId());
-        Way out =
-                new Way(
+        BridgeDirection out =
+                new BridgeDirection(
                         setup.name(),
                         new TopicMap(setup.out().rules(), Integer.MAX_VALUE, 65_535),
                         mark,
                         own.out(),
                         setup.clock());
-        Way in =
-                new Way(
+        BridgeDirection in =
+                new BridgeDirection(
                         setup.name(),
                         new TopicMap(
                                 setup.in().rules(),

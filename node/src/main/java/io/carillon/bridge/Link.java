@@ -48,9 +48,9 @@ final class Link implements MqttClient.User {
     }
 
     private final Setup setup;
-    private final Approach approach;
-    private final Way out;
-    private final Way in;
+    private final ConnectAttempt attempt;
+    private final BridgeDirection out;
+    private final BridgeDirection in;
     private final User user;
     private final boolean asBridge;
     private final boolean retainedPassed;
@@ -75,15 +75,15 @@ final class Link implements MqttClient.User {
      */
     Link(
             Setup setup,
-            Approach approach,
-            Way out,
-            Way in,
+            ConnectAttempt attempt,
+            BridgeDirection out,
+            BridgeDirection in,
             boolean asBridge,
             boolean retainedPassed,
             boolean resumes,
             User user) {
         this.setup = setup;
-        this.approach = approach;
+        this.attempt = attempt;
         this.out = out;
         this.in = in;
         this.asBridge = asBridge;
@@ -96,7 +96,7 @@ final class Link implements MqttClient.User {
 
     /** Begins to connect. Once. */
     void open() {
-        RemoteEnd.open(setup, approach, remote, cause -> lost(remote, cause));
+        RemoteEnd.open(setup, attempt, remote, cause -> lost(remote, cause));
     }
 
     private void late() {
@@ -110,7 +110,7 @@ final class Link implements MqttClient.User {
         if (isRemote(client)) {
             remoteAsked = true;
             client.connect(
-                    RemoteEnd.connect(setup, approach),
+                    RemoteEnd.connect(setup, attempt),
                     asBridge && !client.version().hasProperties());
         } else {
             int window = Math.min(setup.config().inflightMax(), remote.server().receiveMaximum());
@@ -124,10 +124,10 @@ final class Link implements MqttClient.User {
         switch (packet) {
             case Connack connack -> connected(from, connack);
             case Suback suback -> subscribed(from, suback);
-            case Publish publish -> way(from).publish(publish, from, to);
-            case Pubrel pubrel -> way(from).release(pubrel, from, to);
+            case Publish publish -> direction(from).publish(publish, from, to);
+            case Pubrel pubrel -> direction(from).release(pubrel, from, to);
             case Puback _, Pubrec _, Pubcomp _ -> {
-                if (!way(to).answer(packet, to)) {
+                if (!direction(to).answer(packet, to)) {
                     fail(name(from) + " could not store a message; it is sent again");
                 }
             }
@@ -197,7 +197,7 @@ final class Link implements MqttClient.User {
                 serverKeepAlive == null
                         ? setup.config().remote().keepAliveSeconds()
                         : serverKeepAlive);
-        user.up(approach.remote().toString());
+        user.up(attempt.remote().toString());
         remote.resume();
     }
 
@@ -218,7 +218,7 @@ final class Link implements MqttClient.User {
 
     @Override
     public void tooLarge(MqttClient from, LargePublish packet) {
-        way(from).drop(packet.qos(), packet.packetId(), from);
+        direction(from).drop(packet.qos(), packet.packetId(), from);
     }
 
     @Override
@@ -275,7 +275,7 @@ final class Link implements MqttClient.User {
         }
     }
 
-    private Way way(MqttClient from) {
+    private BridgeDirection direction(MqttClient from) {
         return isRemote(from) ? in : out;
     }
 
@@ -289,7 +289,7 @@ final class Link implements MqttClient.User {
     }
 
     private String name(MqttClient client) {
-        return isRemote(client) ? "the broker at " + approach.remote() : "this broker";
+        return isRemote(client) ? "the broker at " + attempt.remote() : "this broker";
     }
 
     private String key(String key) {

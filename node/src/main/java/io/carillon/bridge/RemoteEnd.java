@@ -42,29 +42,30 @@ final class RemoteEnd {
      *
      * @param failed told why, if it can't be opened
      */
-    static void open(Setup setup, Approach approach, MqttClient client, Consumer<String> failed) {
+    static void open(
+            Setup setup, ConnectAttempt attempt, MqttClient client, Consumer<String> failed) {
         var _ =
                 new Bootstrap()
                         .group(setup.loop())
                         .channel(setup.transport())
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
                         .option(ChannelOption.TCP_NODELAY, true)
-                        .handler(pipeline(approach, client))
-                        .connect(approach.address())
+                        .handler(pipeline(attempt, client))
+                        .connect(attempt.address())
                         .addListener(
                                 opened -> {
-                                    approach.release();
+                                    attempt.release();
                                     if (!opened.isSuccess()) {
                                         failed.accept(MqttClient.text(opened.cause()));
                                     }
                                 });
     }
 
-    private static ChannelInitializer<Channel> pipeline(Approach approach, MqttClient client) {
+    private static ChannelInitializer<Channel> pipeline(ConnectAttempt attempt, MqttClient client) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                SslHandler tls = approach.newTls(channel.alloc());
+                SslHandler tls = attempt.newTls(channel.alloc());
                 if (tls != null) {
                     channel.pipeline().addLast(tls);
                 }
@@ -74,7 +75,7 @@ final class RemoteEnd {
     }
 
     /** Asks for the bridge's session there. */
-    static Connect connect(Setup setup, Approach approach) {
+    static Connect connect(Setup setup, ConnectAttempt attempt) {
         BridgeConfig config = setup.config();
         BridgeRemoteConfig remote = config.remote();
         Message down = state(remote, false);
@@ -85,7 +86,7 @@ final class RemoteEnd {
                 remote.keepAliveSeconds(),
                 down == null ? null : new Will(down, QoS.AT_LEAST_ONCE, true, 0, -1),
                 remote.userName().orElse(null),
-                approach.password(),
+                attempt.password(),
                 new ConnectProperties(
                         config.cleanStart() ? 0 : ConnectProperties.NEVER_EXPIRES,
                         config.inflightMax(),

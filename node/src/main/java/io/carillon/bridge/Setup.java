@@ -16,8 +16,8 @@ import java.time.InstantSource;
 record Setup(
         BridgeConfig config,
         String sessionId,
-        Passages out,
-        Passages in,
+        TopicMappings out,
+        TopicMappings in,
         Home home,
         EventLoop loop,
         Class<? extends Channel> transport,

@@ -14,7 +14,7 @@ import java.util.List;
 final class Subscribing {
     private static final int FILTERS_MAX = 8;
 
-    private final Passages passages;
+    private final TopicMappings mappings;
     private final MqttClient client;
     private final RetainHandling retained;
     private int answered;
@@ -24,26 +24,27 @@ final class Subscribing {
         void refused(String filter, ReasonCode reason);
     }
 
-    private Subscribing(Passages passages, MqttClient client, RetainHandling retained) {
-        this.passages = passages;
+    private Subscribing(TopicMappings mappings, MqttClient client, RetainHandling retained) {
+        this.mappings = mappings;
         this.client = client;
         this.retained = retained;
     }
 
     /** Begins; what the broker answers has to be told. */
-    static Subscribing begin(Passages passages, MqttClient client, RetainHandling retained) {
-        Subscribing begun = new Subscribing(passages, client, retained);
+    static Subscribing begin(TopicMappings mappings, MqttClient client, RetainHandling retained) {
+        Subscribing begun = new Subscribing(mappings, client, retained);
         begun.next().subscribe(client, retained);
         return begun;
     }
 
-    private Passages next() {
-        List<Passages.Passage> all = passages.all();
-        return new Passages(all.subList(answered, Math.min(answered + FILTERS_MAX, all.size())));
+    private TopicMappings next() {
+        List<TopicMappings.Passage> all = mappings.all();
+        return new TopicMappings(
+                all.subList(answered, Math.min(answered + FILTERS_MAX, all.size())));
     }
 
     void answered(Suback suback, Refusals refusals) {
-        List<Passages.Passage> asked = next().all();
+        List<TopicMappings.Passage> asked = next().all();
         for (int i = 0; i < Math.min(asked.size(), suback.reasons().size()); i++) {
             if (suback.reasons().get(i).isError()) {
                 refusals.refused(asked.get(i).rule().filter(), suback.reasons().get(i));

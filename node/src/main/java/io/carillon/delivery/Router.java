@@ -3,13 +3,13 @@ package io.carillon.delivery;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.Pick;
-import io.carillon.shard.Choice;
-import io.carillon.shard.Lane;
+import io.carillon.record.SelectedMember;
+import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.Publication;
-import io.carillon.shard.Publisher;
 import io.carillon.shard.Receipt;
-import io.carillon.topic.LaneTargets;
+import io.carillon.shard.ShardRouter;
+import io.carillon.shard.SharedSelection;
+import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
 import io.carillon.topic.Target;
@@ -23,24 +23,25 @@ import org.jspecify.annotations.Nullable;
  * Hands a publication to everyone it is for: one call per lane, never one per subscriber. Any
  * thread.
  */
-public final class Router implements Publisher {
-    private static final LaneTargets[] NO_LANES = {};
+public final class Router implements ShardRouter {
+    private static final LoopTargets[] NO_LANES = {};
     private static final SharedGroup[] NO_GROUPS = {};
 
     private final TopicTrie trie;
-    private final Lane[] eventLoops;
-    private final Ways ways;
+    private final DeliveryLoop[] eventLoops;
+    private final ShardDelivery shardDelivery;
 
     /**
      * The router of a node.
      *
      * @param eventLoops the first lanes of the trie
-     * @param ways to the subscribers at all other lanes
+     * @param shardDelivery to the subscribers at all other lanes
      */
-    public Router(TopicTrie trie, List<? extends Lane> eventLoops, Ways ways) {
+    public Router(
+            TopicTrie trie, List<? extends DeliveryLoop> eventLoops, ShardDelivery shardDelivery) {
         this.trie = trie;
-        this.eventLoops = eventLoops.toArray(Lane[]::new);
-        this.ways = ways;
+        this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
+        this.shardDelivery = shardDelivery;
     }
 
     /**
@@ -54,8 +55,8 @@ public final class Router implements Publisher {
             Publication publication, Match match, @Nullable Receipt receipt) {
         // No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
         return publication.retain()
-                ? publishRetained(publication, Choice.NONE, receipt)
-                : handOut(publication, match, Choice.NONE, receipt);
+                ? publishRetained(publication, SharedSelection.NONE, receipt)
+                : handOut(publication, match, SharedSelection.NONE, receipt);
     }
 
     /**
@@ -63,12 +64,12 @@ public final class Router implements Publisher {
      * retained.
      */
     private @Nullable ReasonCode publishRetained(
-            Publication publication, Choice choice, @Nullable Receipt receipt) {
+            Publication publication, SharedSelection selection, @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
-        ways.retain(publication, whole);
+        shardDelivery.retain(publication, whole);
         Match match = trie.match(publication.message().topic());
         Receipt share = whole == null ? null : whole.share();
-        ReasonCode outcome = handOut(publication, match, choice, share);
+        ReasonCode outcome = handOut(publication, match, selection, share);
         if (whole != null) {
             if (outcome != null) {
                 whole.done(ReasonCode.SUCCESS);
@@ -79,10 +80,13 @@ public final class Router implements Publisher {
     }
 
     private @Nullable ReasonCode handOut(
-            Publication publication, Match match, Choice choice, @Nullable Receipt receipt) {
-        LaneTargets[] lanes = match.lanes();
+            Publication publication,
+            Match match,
+            SharedSelection selection,
+            @Nullable Receipt receipt) {
+        LoopTargets[] lanes = match.lanes();
         boolean further = false;
-        for (LaneTargets each : lanes) {
+        for (LoopTargets each : lanes) {
             if (each.lane() < eventLoops.length) {
                 eventLoops[each.lane()].handOut(publication, each.targets(), null);
             } else {
@@ -90,31 +94,32 @@ public final class Router implements Publisher {
             }
         }
         List<Target> members =
-                match.groups().length == 0 ? List.of() : pick(publication, match, choice);
-        List<Choice.One> chosen = choice.isEmpty() ? List.of() : further(publication, choice);
+                match.groups().length == 0 ? List.of() : pick(publication, match, selection);
+        List<SharedSelection.One> chosen =
+                selection.isEmpty() ? List.of() : further(publication, selection);
         if (further || !members.isEmpty() || !chosen.isEmpty()) {
             handOut(publication, lanes, members, chosen, receipt);
             return null;
         }
-        return match.isEmpty() && choice.isEmpty()
+        return match.isEmpty() && selection.isEmpty()
                 ? ReasonCode.NO_MATCHING_SUBSCRIBERS
                 : ReasonCode.SUCCESS;
     }
 
     @Override
     public void publish(Publication publication, Receipt receipt) {
-        publish(publication, Choice.NONE, receipt);
+        publish(publication, SharedSelection.NONE, receipt);
     }
 
     @Override
-    public void publish(Publication publication, Choice choice, Receipt receipt) {
+    public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
         ReasonCode outcome =
                 publication.retain()
-                        ? publishRetained(publication, choice, receipt)
+                        ? publishRetained(publication, selection, receipt)
                         : handOut(
                                 publication,
                                 trie.match(publication.message().topic()),
-                                choice,
+                                selection,
                                 receipt);
         if (outcome != null) {
             receipt.done(outcome);
@@ -122,35 +127,37 @@ public final class Router implements Publisher {
     }
 
     @Override
-    public Choice choose(Topic topic) {
+    public SharedSelection choose(Topic topic) {
         SharedGroup[] groups = trie.hasGroups() ? trie.match(topic).groups() : NO_GROUPS;
         if (groups.length == 0) {
-            return Choice.NONE;
+            return SharedSelection.NONE;
         }
-        List<Choice.One> each = new ArrayList<>(groups.length);
+        List<SharedSelection.One> each = new ArrayList<>(groups.length);
         for (SharedGroup group : groups) {
             Target member = group.pick(null);
             if (member != null) {
                 each.add(one(group.filter(), member));
             }
         }
-        return new Choice(each);
+        return new SharedSelection(each);
     }
 
     @Override
-    public Choice choose(TopicFilter sharedFilter) {
+    public SharedSelection choose(TopicFilter sharedFilter) {
         Target member = trie.pickFor(sharedFilter, null);
-        return member == null ? Choice.NONE : new Choice(List.of(one(sharedFilter, member)));
+        return member == null
+                ? SharedSelection.NONE
+                : new SharedSelection(List.of(one(sharedFilter, member)));
     }
 
-    private Choice.One one(TopicFilter sharedFilter, Target member) {
-        long place = ways.place(member.subscriber());
-        return new Choice.One(new Pick(sharedFilter.text(), place), member);
+    private SharedSelection.One one(TopicFilter sharedFilter, Target member) {
+        long place = shardDelivery.place(member.subscriber());
+        return new SharedSelection.One(new SelectedMember(sharedFilter.text(), place), member);
     }
 
     @Override
-    public void give(Publication publication, Choice choice, Receipt receipt) {
-        List<Choice.One> chosen = further(publication, choice);
+    public void give(Publication publication, SharedSelection selection, Receipt receipt) {
+        List<SharedSelection.One> chosen = further(publication, selection);
         if (chosen.isEmpty()) {
             receipt.done(ReasonCode.SUCCESS);
         } else {
@@ -176,10 +183,10 @@ public final class Router implements Publisher {
      * Gives it to one member of each group of which none is chosen; returns those that are not at
      * an event loop.
      */
-    private List<Target> pick(Publication publication, Match match, Choice choice) {
+    private List<Target> pick(Publication publication, Match match, SharedSelection selection) {
         List<Target> further = List.of();
         for (SharedGroup group : match.groups()) {
-            if (!choice.isEmpty() && choice.has(group.filter().text())) {
+            if (!selection.isEmpty() && selection.has(group.filter().text())) {
                 continue;
             }
             Target member = group.pick(null);
@@ -194,9 +201,9 @@ public final class Router implements Publisher {
     }
 
     /** Gives it to those chosen who are at an event loop; returns the others. */
-    private List<Choice.One> further(Publication publication, Choice choice) {
-        List<Choice.One> further = new ArrayList<>(choice.each().size());
-        for (Choice.One one : choice.each()) {
+    private List<SharedSelection.One> further(Publication publication, SharedSelection selection) {
+        List<SharedSelection.One> further = new ArrayList<>(selection.each().size());
+        for (SharedSelection.One one : selection.each()) {
             Target member = one.target();
             if (member == null || !handedOut(publication, member)) {
                 further.add(one);
@@ -217,12 +224,12 @@ public final class Router implements Publisher {
 
     private void handOut(
             Publication publication,
-            LaneTargets[] lanes,
+            LoopTargets[] lanes,
             List<Target> members,
-            List<Choice.One> chosen,
+            List<SharedSelection.One> chosen,
             @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
-        ways.handOut(publication, lanes, members, chosen, whole);
+        shardDelivery.handOut(publication, lanes, members, chosen, whole);
         if (whole != null) {
             whole.seal();
         }

@@ -3,7 +3,7 @@ package io.carillon.net;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.net.lane.IoLane;
+import io.carillon.net.lane.EventLoopDelivery;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Future;
@@ -27,7 +27,7 @@ final class AckQueue {
 
     private static final int INITIAL_CAPACITY = 4;
 
-    private final IoLane lane;
+    private final EventLoopDelivery lane;
     private final Sink sink;
     private final long timeoutMillis;
     private final Queue<PendingAck> pending = new ArrayDeque<>(INITIAL_CAPACITY);
@@ -36,7 +36,7 @@ final class AckQueue {
     private @Nullable PendingAck watched;
     private volatile boolean cleared;
 
-    AckQueue(IoLane lane, Sink sink, long timeoutMillis) {
+    AckQueue(EventLoopDelivery lane, Sink sink, long timeoutMillis) {
         this.lane = lane;
         this.sink = sink;
         this.timeoutMillis = timeoutMillis;

@@ -3,7 +3,7 @@ package io.carillon.net;
 import io.carillon.auth.Access;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.codec.DecoderLimits;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.shard.RetainedSource;
 import io.carillon.shard.SessionOwner;
 import io.carillon.topic.TopicTrie;
@@ -18,7 +18,7 @@ import java.util.List;
 public record Broker(
         ClientLimits limits,
         DecoderLimits decoderLimits,
-        IoLanes lanes,
+        EventLoopDeliveries lanes,
         TopicTrie topics,
         MessageRouter router,
         SessionOwner sessions,

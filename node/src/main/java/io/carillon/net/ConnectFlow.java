@@ -1,12 +1,12 @@
 package io.carillon.net;
 
+import io.carillon.auth.AuthResult;
+import io.carillon.auth.AuthResult.Accepted;
+import io.carillon.auth.AuthResult.Challenge;
+import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.EnhancedAuthenticator.Exchange;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
-import io.carillon.auth.Verdict.Accepted;
-import io.carillon.auth.Verdict.Challenge;
-import io.carillon.auth.Verdict.Refused;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connack;
@@ -38,17 +38,18 @@ import org.slf4j.LoggerFactory;
 final class ConnectFlow extends Timeouts.Entry implements Stage {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
 
-    private final Wire wire;
+    private final ClientConnection connection;
     private final Broker broker;
-    private @Nullable Terms terms;
+    private @Nullable NegotiatedOptions negotiated;
     private @Nullable Exchange exchange;
     private @Nullable Accepted accepted;
     private boolean counted;
 
-    ConnectFlow(Wire wire, Broker broker) {
-        this.wire = wire;
+    ConnectFlow(ClientConnection connection, Broker broker) {
+        this.connection = connection;
         this.broker = broker;
-        wire.lane()
+        connection
+                .lane()
                 .timeouts()
                 .set(this, TimeUnit.MILLISECONDS.toNanos(broker.limits().connectTimeoutMillis()));
     }
@@ -56,9 +57,9 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
     @Override
     public void packet(Packet packet) {
         switch (packet) {
-            case Connect first when terms == null -> connect(first);
+            case Connect first when negotiated == null -> connect(first);
             case Auth auth -> auth(auth);
-            case Disconnect _ -> wire.closeSilently("the client gave up");
+            case Disconnect _ -> connection.closeSilently("the client gave up");
             // [MQTT-3.1.0-1] [MQTT-3.1.0-2] [MQTT-3.1.2-30]
             default ->
                     throw new ProtocolViolation(
@@ -68,10 +69,11 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     private void connect(Connect packet) {
         ClientLimits limits = broker.limits();
-        Terms agreed = Terms.of(packet, limits);
-        terms = agreed;
-        wire.out().version(packet.version());
-        wire.out()
+        NegotiatedOptions agreed = NegotiatedOptions.of(packet, limits);
+        negotiated = agreed;
+        connection.out().version(packet.version());
+        connection
+                .out()
                 .peer(
                         packet.properties().maximumPacketSize(),
                         packet.properties().requestProblemInformation(),
@@ -79,12 +81,12 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
                         Math.min(
                                 packet.properties().topicAliasMaximum(),
                                 limits.topicAliasesSentMax()));
-        ConnectChecks.check(packet, limits, wire.listener());
-        if (broker.lanes().refusesClients() && !Continued.is(wire.channel())) {
+        ConnectChecks.check(packet, limits, connection.listener());
+        if (broker.lanes().refusesClients() && !Continued.is(connection.channel())) {
             throw new ProtocolViolation(ReasonCode.SERVER_BUSY, "this node is overloaded");
         }
-        Login login = wire.login(agreed.clientId(), packet.userName(), packet.password());
-        wire.gate().shutBriefly(ReadGate.Reason.CONNECTING);
+        Login login = connection.login(agreed.clientId(), packet.userName(), packet.password());
+        connection.gate().shutBriefly(ReadGate.Reason.CONNECTING);
         String method = agreed.method();
         if (method == null) {
             broker.access().authenticate(login, verdict -> judgedLater(agreed, verdict));
@@ -92,50 +94,49 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
         }
         Exchange begun = broker.access().begin(method, login);
         exchange = begun;
-        begun.step(
-                packet.properties().authenticationData(), verdict -> judgedLater(agreed, verdict));
+        begun.step(packet.properties().authenticationData(), result -> judgedLater(agreed, result));
     }
 
     /** The client's answer to a challenge [MQTT-4.12.0-3]. */
     private void auth(Auth packet) {
-        Terms agreed = terms;
+        NegotiatedOptions agreed = negotiated;
         if (agreed == null
                 || exchange == null
                 || packet.reason() != ReasonCode.CONTINUE_AUTHENTICATION
                 || !Objects.equals(packet.method(), agreed.method())) {
             throw new ProtocolViolation(ReasonCode.PROTOCOL_ERROR, "an AUTH that nobody asked for");
         }
-        wire.gate().shutBriefly(ReadGate.Reason.CONNECTING);
-        exchange.step(packet.data(), verdict -> judgedLater(agreed, verdict));
+        connection.gate().shutBriefly(ReadGate.Reason.CONNECTING);
+        exchange.step(packet.data(), result -> judgedLater(agreed, result));
     }
 
-    private void judgedLater(Terms agreed, Verdict verdict) {
-        wire.run(() -> judged(agreed, verdict));
+    private void judgedLater(NegotiatedOptions agreed, AuthResult result) {
+        connection.run(() -> judged(agreed, result));
     }
 
-    private void judged(Terms agreed, Verdict verdict) {
-        if (wire.isClosed()) {
+    private void judged(NegotiatedOptions agreed, AuthResult result) {
+        if (connection.isClosed()) {
             return;
         }
-        switch (verdict) {
+        switch (result) {
             case Accepted yes -> attach(agreed, yes);
             case Challenge(byte[] data) -> {
                 // [MQTT-4.12.0-2] [MQTT-4.12.0-5]
-                wire.write(
+                connection.write(
                         new Auth(
                                 ReasonCode.CONTINUE_AUTHENTICATION,
                                 agreed.method(),
                                 data,
                                 null,
                                 UserProperties.NONE));
-                wire.gate().open(ReadGate.Reason.CONNECTING);
+                connection.gate().open(ReadGate.Reason.CONNECTING);
             }
             // [MQTT-3.1.4-2] [MQTT-4.12.0-4]
-            case Refused(ReasonCode reason, String cause) -> wire.close(reason, cause);
+            case Refused(ReasonCode reason, String cause) -> connection.close(reason, cause);
         }
     }
 
-    private void attach(Terms agreed, Accepted verdict) {
+    private void attach(NegotiatedOptions agreed, Accepted verdict) {
         accepted = verdict;
         Connect asked = agreed.connect();
         Identity identity = verdict.identity();
@@ -147,20 +148,20 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
                         will.message().topic(),
                         will.qos(),
                         will.retain())) {
-            wire.close(
+            connection.close(
                     ReasonCode.NOT_AUTHORIZED,
                     "the will may not be published to " + will.message().topic());
             return;
         }
         String user = identity.userName();
-        UserQuota users = wire.open().users();
+        UserQuota users = connection.open().users();
         counted =
                 users.enters(
                         user,
-                        Continued.is(wire.channel())
-                                || wire.open().replaces(agreed.clientId(), user));
+                        Continued.is(connection.channel())
+                                || connection.open().replaces(agreed.clientId(), user));
         if (!counted) {
-            wire.close(
+            connection.close(
                     ReasonCode.QUOTA_EXCEEDED,
                     "the user has as many connections as it may (mqtt.maxConnectionsPerUser)");
             return;
@@ -174,19 +175,20 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
                                 agreed.sessionExpirySeconds(),
                                 asked.properties().receiveMaximum(),
                                 will,
-                                new ConnectionOutlet(wire, broker.limits().outboundBytesMax())));
+                                new LocalClientChannel(
+                                        connection, broker.limits().outboundBytesMax())));
     }
 
     /** The shard says that the client is in. */
     void attached(Attached attached) {
-        Terms agreed = Objects.requireNonNull(terms);
+        NegotiatedOptions agreed = Objects.requireNonNull(negotiated);
         Accepted verdict = Objects.requireNonNull(accepted);
-        if (wire.isClosed()) {
+        if (connection.isClosed()) {
             // The client never heard of it: its will is not published.
             broker.sessions().detach(agreed.clientId(), attached.attachment(), true, -1);
             return;
         }
-        wire.lane().timeouts().clear(this);
+        connection.lane().timeouts().clear(this);
         Client client =
                 new Client(
                         agreed.clientId(),
@@ -195,9 +197,9 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
                         attached.attachment(),
                         agreed.connect().properties().sessionExpirySeconds(),
                         agreed.method());
-        wire.decoder().accepted(client.version(), broker.limits().topicAliasMaximum());
+        connection.decoder().accepted(client.version(), broker.limits().topicAliasMaximum());
         // Before any other packet [MQTT-3.2.0-1] [MQTT3-3.2.0-1], and once [MQTT-3.2.0-2].
-        wire.write(
+        connection.write(
                 agreed.accepted(
                         // [MQTT-3.2.2-2] [MQTT-3.2.2-3] [MQTT3-3.2.2-1] [MQTT3-3.2.2-2]
                         // [MQTT3-3.2.2-3]
@@ -205,15 +207,15 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
                         broker.limits(),
                         broker.decoderLimits(),
                         verdict.data()));
-        wire.count(NetCount.CONNECTS_ACCEPTED);
-        Conversation conversation = new Conversation(wire, broker, client, agreed, attached);
-        wire.stage(conversation);
-        wire.open().add(client.id(), conversation);
-        wire.gate().open(ReadGate.Reason.CONNECTING);
+        connection.count(NetCount.CONNECTS_ACCEPTED);
+        ConnectedStage stage = new ConnectedStage(connection, broker, client, agreed, attached);
+        connection.stage(stage);
+        connection.open().add(client.id(), stage);
+        connection.gate().open(ReadGate.Reason.CONNECTING);
         // From now on whoever bans it, or changes its password, finds it here.
         Refused meanwhile = broker.access().whyExpelled(client.identity());
         if (meanwhile != null) {
-            wire.expel(meanwhile.reason(), meanwhile.cause());
+            connection.expel(meanwhile.reason(), meanwhile.cause());
         }
     }
 
@@ -231,14 +233,15 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     @Override
     protected void timedOut() {
-        wire.count(NetCount.CONNECT_TIMEOUTS);
-        if (terms == null) {
+        connection.count(NetCount.CONNECT_TIMEOUTS);
+        if (negotiated == null) {
             LOG.info(
                     "{} is disconnected: no CONNECT came within mqtt.connectTimeout",
-                    wire.address());
-            wire.closeSilently("no CONNECT came in time");
+                    connection.address());
+            connection.closeSilently("no CONNECT came in time");
         } else {
-            wire.close(ReasonCode.UNSPECIFIED_ERROR, "the client could not be let in in time");
+            connection.close(
+                    ReasonCode.UNSPECIFIED_ERROR, "the client could not be let in in time");
         }
     }
 
@@ -254,7 +257,7 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
      */
     @Override
     public Packet farewell(ReasonCode reason, String cause) {
-        wire.count(NetCount.CONNECTS_REFUSED);
+        connection.count(NetCount.CONNECTS_REFUSED);
         ReasonCode told = inConnack(reason);
         return Connack.refused(told, Farewell.reasonString(told, cause));
     }
@@ -271,21 +274,23 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     @Override
     public void ended() {
-        wire.lane().timeouts().clear(this);
+        connection.lane().timeouts().clear(this);
         if (counted && accepted != null) {
-            wire.open().users().leaves(accepted.identity().userName());
+            connection.open().users().leaves(accepted.identity().userName());
         }
     }
 
     @Override
-    public Endings.@Nullable Ending ending(ReasonCode reason, String cause, long nowMillis) {
-        return terms == null
+    public DisconnectHistory.@Nullable Ending ending(
+            ReasonCode reason, String cause, long nowMillis) {
+        return negotiated == null
                 ? null
-                : new Endings.Ending(terms.clientId(), false, reason, cause, nowMillis);
+                : new DisconnectHistory.Ending(
+                        negotiated.clientId(), false, reason, cause, nowMillis);
     }
 
     @Override
     public String clientName() {
-        return terms == null ? "(unknown)" : terms.clientId();
+        return negotiated == null ? "(unknown)" : negotiated.clientId();
     }
 }

@@ -5,7 +5,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
-import io.carillon.net.lane.IoLane;
+import io.carillon.net.lane.EventLoopDelivery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,16 +38,16 @@ public final class ConnectionAdmin {
      */
     public CompletableFuture<List<ConnectionInfo>> describe(
             List<String> clientIds, Predicate<Subscription> subscriptions) {
-        Map<IoLane, List<Conversation>> byLane = new HashMap<>();
+        Map<EventLoopDelivery, List<ConnectedStage>> byLane = new HashMap<>();
         for (String clientId : clientIds) {
-            Conversation client = open.client(clientId);
+            ConnectedStage client = open.client(clientId);
             if (client != null) {
                 byLane.computeIfAbsent(client.lane(), _ -> new ArrayList<>()).add(client);
             }
         }
         CompletableFuture<List<ConnectionInfo>> all = CompletableFuture.completedFuture(List.of());
-        for (Map.Entry<IoLane, List<Conversation>> lane : byLane.entrySet()) {
-            List<Conversation> clients = lane.getValue();
+        for (Map.Entry<EventLoopDelivery, List<ConnectedStage>> lane : byLane.entrySet()) {
+            List<ConnectedStage> clients = lane.getValue();
             all =
                     all.thenCombine(
                             onLoop(lane.getKey(), clients, subscriptions), ConnectionAdmin::join);
@@ -56,7 +56,9 @@ public final class ConnectionAdmin {
     }
 
     private static CompletableFuture<List<ConnectionInfo>> onLoop(
-            IoLane lane, List<Conversation> clients, Predicate<Subscription> subscriptions) {
+            EventLoopDelivery lane,
+            List<ConnectedStage> clients,
+            Predicate<Subscription> subscriptions) {
         try {
             return CompletableFuture.supplyAsync(
                     () -> clients.stream().map(each -> each.describe(subscriptions)).toList(),
@@ -78,15 +80,15 @@ public final class ConnectionAdmin {
      * @param like the message that somebody asks about, to the client or of it
      */
     public CompletableFuture<@Nullable ConnectionState> state(String clientId, Publish like) {
-        Conversation client = open.client(clientId);
+        ConnectedStage client = open.client(clientId);
         return client == null
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.supplyAsync(() -> client.state(like), client.lane().loop());
     }
 
     /** Why the last connection of a client is gone; null if it has not had one here lately. */
-    public Endings.@Nullable Ending lastEnding(String clientId) {
-        return open.endings().of(clientId);
+    public DisconnectHistory.@Nullable Ending lastEnding(String clientId) {
+        return open.disconnectHistory().of(clientId);
     }
 
     /**
@@ -95,7 +97,7 @@ public final class ConnectionAdmin {
      * @return false if it is not connected here
      */
     public boolean disconnect(String clientId, String cause) {
-        Conversation client = open.client(clientId);
+        ConnectedStage client = open.client(clientId);
         return client != null && client.closeLater(ReasonCode.ADMINISTRATIVE_ACTION, cause);
     }
 }

@@ -56,8 +56,8 @@ public final class ConnectionFactory {
      * The handler of a new channel, to be added last to its pipeline: it reads and writes MQTT's
      * bytes in {@code ByteBuf}s.
      */
-    public Connection newConnection(ListenerInfo listener) {
-        return new Connection(broker, listener, open);
+    public ConnectionHandler newConnection(ListenerInfo listener) {
+        return new ConnectionHandler(broker, listener, open);
     }
 
     /** The clients that are connected, for operators. */
@@ -72,7 +72,7 @@ public final class ConnectionFactory {
 
     /** Ends the connections of clients that would not be let in any more. */
     public void review() {
-        open.forEachClient(Conversation::review);
+        open.forEachClient(ConnectedStage::review);
     }
 
     /**
@@ -80,7 +80,7 @@ public final class ConnectionFactory {
      * have passed them by. Their clients subscribe anew, and know.
      */
     public void messagesMissed() {
-        open.forEachClient(Conversation::messagesMissed);
+        open.forEachClient(ConnectedStage::messagesMissed);
     }
 
     /**
@@ -91,11 +91,11 @@ public final class ConnectionFactory {
      */
     public int close(int max, ReasonCode reason, String cause) {
         int count = 0;
-        for (Wire wire : open.all()) {
+        for (ClientConnection connection : open.all()) {
             if (count == max) {
                 break;
             }
-            if (wire.closeLater(reason, cause)) {
+            if (connection.closeLater(reason, cause)) {
                 count++;
             }
         }

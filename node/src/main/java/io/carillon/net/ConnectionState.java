@@ -1,9 +1,9 @@
 package io.carillon.net;
 
+import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
-import io.carillon.auth.Ruling;
 import io.carillon.mqtt.packet.MqttVersion;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.shard.SessionState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ public record ConnectionState(
         String address,
         int packetBytesMax,
         boolean fits,
-        Ruling publishing,
-        Ruling receiving,
+        AccessDecision publishing,
+        AccessDecision receiving,
         @Nullable SessionState session,
-        List<Decision> decisions) {}
+        List<DropRecord> decisions) {}

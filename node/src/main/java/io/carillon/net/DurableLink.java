@@ -12,8 +12,8 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.lane.NetCount;
 import io.carillon.net.lane.ReadGate;
-import io.carillon.session.Decision;
-import io.carillon.session.Exchanges;
+import io.carillon.session.DropRecord;
+import io.carillon.session.FailoverReplay;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.SessionOwner;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The way to a durable session: packets go to its shard, one batch per turn. */
 @OnEventLoop
-final class DurableLink implements SessionLink, Exchanges.ToSession {
-    private final Wire wire;
+final class DurableLink implements SessionLink, FailoverReplay.ToSession {
+    private final ClientConnection connection;
     private final SessionOwner owner;
     private final Client client;
     private final ReceiveQuota quota;
@@ -33,7 +33,7 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
     private final long unansweredBytesMax;
 
     /** What another leader of the session would have to know; null where there is no other. */
-    private final @Nullable Exchanges exchanges;
+    private final @Nullable FailoverReplay replay;
 
     private List<Packet> batch = new ArrayList<>();
 
@@ -44,22 +44,22 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
      * @param receiveMaximum what the client said
      */
     DurableLink(
-            Wire wire,
+            ClientConnection connection,
             Broker broker,
             Client client,
             ReceiveQuota quota,
             boolean sessionPresent,
             int receiveMaximum) {
-        this.wire = wire;
+        this.connection = connection;
         this.owner = broker.sessions();
         this.client = client;
         this.quota = quota;
         this.permission = new ReceivePermission(broker.access(), client.identity());
         QueueLimits limits = broker.limits().queue();
         this.unansweredBytesMax = limits.bytesMax();
-        this.exchanges =
+        this.replay =
                 owner.leadersChange()
-                        ? new Exchanges(
+                        ? new FailoverReplay(
                                 this,
                                 !sessionPresent,
                                 Math.min(receiveMaximum, limits.inflightMax()))
@@ -68,7 +68,7 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
 
     /** A QoS 2 PUBLISH, or another packet that the session answers. */
     void fromClient(Packet packet) {
-        if (exchanges == null || exchanges.fromClient(packet)) {
+        if (replay == null || replay.fromClient(packet)) {
             forward(packet);
         }
     }
@@ -81,7 +81,7 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
     /** Packets of the session, in its order. */
     void fromSession(List<Packet> packets) {
         for (Packet sent : packets) {
-            Packet packet = exchanges == null ? sent : exchanges.fromSession(sent);
+            Packet packet = replay == null ? sent : replay.fromSession(sent);
             if (packet == null) {
                 continue; // another leader begins with what the client has
             }
@@ -89,16 +89,16 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
                 publish(publish);
             } else if (packet instanceof Pubrec refusal && isUntold(refusal)) {
                 String fullDisk = owner.fullDisk();
-                wire.close(
+                connection.close(
                         refusal.reason(),
                         "a QoS 2 message could not be stored"
                                 + (fullDisk == null ? "" : ": " + fullDisk));
                 return;
             } else {
                 if (packet instanceof Suback answer) {
-                    SubscribeFlow.answered(wire, answer);
+                    SubscribeFlow.answered(connection, answer);
                 }
-                wire.write(packet instanceof Pubrec answer ? explained(answer) : packet);
+                connection.write(packet instanceof Pubrec answer ? explained(answer) : packet);
                 quota.sent(packet);
             }
         }
@@ -125,16 +125,16 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
 
     private void publish(Publish packet) {
         boolean allowed = permission.includes(packet.message().topic());
-        if (allowed && wire.write(packet)) {
-            wire.publishSent();
+        if (allowed && connection.write(packet)) {
+            connection.publishSent();
             return;
         }
         // Dropped, and done for the session as if it had been sent [MQTT-3.1.2-25].
-        wire.count(allowed ? NetCount.DROPPED_TOO_LARGE : NetCount.DROPPED_NOT_ALLOWED);
-        wire.decided(
+        connection.count(allowed ? NetCount.DROPPED_TOO_LARGE : NetCount.DROPPED_NOT_ALLOWED);
+        connection.decided(
                 packet.message().topic().name(),
                 packet.qos(),
-                allowed ? Decision.Reason.TOO_LARGE : Decision.Reason.NOT_ALLOWED);
+                allowed ? DropRecord.Reason.TOO_LARGE : DropRecord.Reason.NOT_ALLOWED);
         switch (packet.qos()) {
             case AT_MOST_ONCE -> {}
             case AT_LEAST_ONCE ->
@@ -147,8 +147,8 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
     /** SUBSCRIBE of the client. */
     @Override
     public void fromClient(SubscribeCommand command) {
-        if (exchanges != null) {
-            exchanges.fromClient(command);
+        if (replay != null) {
+            replay.fromClient(command);
         }
         subscribe(command);
     }
@@ -173,8 +173,8 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
     void leaderChanged() {
         batch.clear(); // what matters of it is told again
         owner.leaderChangeSeen(client.id(), client.attachment());
-        if (exchanges != null) {
-            exchanges.leaderChanged();
+        if (replay != null) {
+            replay.leaderChanged();
         }
         turnEnded();
     }
@@ -187,12 +187,12 @@ final class DurableLink implements SessionLink, Exchanges.ToSession {
     @Override
     public void turnEnded() {
         handOn();
-        if (exchanges != null) {
-            boolean tooMuch = exchanges.unansweredBytes() > unansweredBytesMax;
+        if (replay != null) {
+            boolean tooMuch = replay.unansweredBytes() > unansweredBytesMax;
             if (tooMuch) {
-                wire.gate().shut(ReadGate.Reason.SUBSCRIBING);
-            } else if (wire.gate().isShutFor(ReadGate.Reason.SUBSCRIBING)) {
-                wire.gate().open(ReadGate.Reason.SUBSCRIBING);
+                connection.gate().shut(ReadGate.Reason.SUBSCRIBING);
+            } else if (connection.gate().isShutFor(ReadGate.Reason.SUBSCRIBING)) {
+                connection.gate().open(ReadGate.Reason.SUBSCRIBING);
             }
         }
     }

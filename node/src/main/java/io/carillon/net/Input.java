@@ -4,7 +4,7 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.codec.MalformedPacket;
 import io.carillon.mqtt.codec.PacketDecoder;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.net.lane.LaneMemory;
+import io.carillon.net.lane.LoopMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.ByteToMessageDecoder;
@@ -48,7 +48,7 @@ final class Input {
      *
      * @param held whether it waits for us instead
      */
-    int tell(LaneMemory memory, boolean held) {
+    int tell(LoopMemory memory, boolean held) {
         int bytes = unread == null || held ? 0 : unread.readableBytes();
         if (bytes != told) {
             memory.unfinished(bytes - told);

@@ -1,6 +1,6 @@
 package io.carillon.net;
 
-import io.carillon.net.lane.IoLane;
+import io.carillon.net.lane.EventLoopDelivery;
 import io.carillon.net.lane.ReadGate;
 import io.carillon.net.lane.Timeouts;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * per keep alive. On the event loop.
  */
 final class KeepAlive extends Timeouts.Entry {
-    private final IoLane lane;
+    private final EventLoopDelivery lane;
     private final ReadGate gate;
     private final long silenceNanosMax;
     private final Runnable expired;
@@ -23,7 +23,7 @@ final class KeepAlive extends Timeouts.Entry {
      * @param seconds 1 or more
      * @param expired ends the connection
      */
-    KeepAlive(IoLane lane, ReadGate gate, int seconds, Runnable expired) {
+    KeepAlive(EventLoopDelivery lane, ReadGate gate, int seconds, Runnable expired) {
         this.lane = lane;
         this.gate = gate;
         this.silenceNanosMax = TimeUnit.SECONDS.toNanos(seconds) * 3 / 2;

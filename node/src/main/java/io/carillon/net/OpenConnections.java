@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** The connections that are open, and those of clients that were let in by their ids. */
 @AnyThread
 final class OpenConnections {
-    private final Set<Wire> all;
-    private final Map<String, Conversation> clients;
-    private final Endings endings;
+    private final Set<ClientConnection> all;
+    private final Map<String, ConnectedStage> clients;
+    private final DisconnectHistory disconnectHistory;
     private final UserQuota users;
     private final Consumer<String> letIn;
 
@@ -22,27 +22,27 @@ final class OpenConnections {
         this(
                 ConcurrentHashMap.newKeySet(),
                 new ConcurrentHashMap<>(),
-                new Endings(),
+                new DisconnectHistory(),
                 new UserQuota(connectionsPerUserMax),
                 letIn);
     }
 
     private OpenConnections(
-            Set<Wire> all,
-            Map<String, Conversation> clients,
-            Endings endings,
+            Set<ClientConnection> all,
+            Map<String, ConnectedStage> clients,
+            DisconnectHistory disconnectHistory,
             UserQuota users,
             Consumer<String> letIn) {
         this.all = all;
         this.clients = clients;
-        this.endings = endings;
+        this.disconnectHistory = disconnectHistory;
         this.users = users;
         this.letIn = letIn;
     }
 
     /** The same ones, for those that may connect as often as they like. */
     OpenConnections unguarded() {
-        return new OpenConnections(all, clients, endings, new UserQuota(0), _ -> {});
+        return new OpenConnections(all, clients, disconnectHistory, new UserQuota(0), _ -> {});
     }
 
     /** How many each user has. */
@@ -52,44 +52,44 @@ final class OpenConnections {
 
     /** True if a new connection of that client replaces one of the same user. */
     boolean replaces(String clientId, @Nullable String userName) {
-        Conversation former = clients.get(clientId);
+        ConnectedStage former = clients.get(clientId);
         return former != null && Objects.equals(former.identity().userName(), userName);
     }
 
-    void add(Wire wire) {
-        all.add(wire);
+    void add(ClientConnection connection) {
+        all.add(connection);
     }
 
-    void remove(Wire wire) {
-        all.remove(wire);
+    void remove(ClientConnection connection) {
+        all.remove(connection);
     }
 
-    Set<Wire> all() {
+    Set<ClientConnection> all() {
         return all;
     }
 
     /** A client was let in; the last one that had its id may be on its way out. */
-    void add(String clientId, Conversation conversation) {
-        clients.put(clientId, conversation);
-        if (conversation.isNewcomer()) {
+    void add(String clientId, ConnectedStage stage) {
+        clients.put(clientId, stage);
+        if (stage.isNewcomer()) {
             letIn.accept(clientId);
         }
     }
 
-    void remove(String clientId, Conversation conversation) {
-        clients.remove(clientId, conversation);
+    void remove(String clientId, ConnectedStage stage) {
+        clients.remove(clientId, stage);
     }
 
     /** Why clients are gone. */
-    Endings endings() {
-        return endings;
+    DisconnectHistory disconnectHistory() {
+        return disconnectHistory;
     }
 
-    @Nullable Conversation client(String clientId) {
+    @Nullable ConnectedStage client(String clientId) {
         return clients.get(clientId);
     }
 
-    void forEachClient(Consumer<Conversation> action) {
+    void forEachClient(Consumer<ConnectedStage> action) {
         clients.values().forEach(action);
     }
 }

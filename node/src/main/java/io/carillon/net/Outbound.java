@@ -8,7 +8,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
-import io.carillon.net.lane.IoLane;
+import io.carillon.net.lane.EventLoopDelivery;
 import io.carillon.net.lane.Latencies;
 import io.carillon.net.lane.NetCount;
 import io.carillon.net.lane.TurnWriter;
@@ -42,7 +42,7 @@ final class Outbound implements TurnWriter {
     private static final int ALIAS_BYTES = 3;
 
     private final ChannelHandlerContext context;
-    private final IoLane lane;
+    private final EventLoopDelivery lane;
     private final InstantSource clock;
     private final int bytesMax;
     private @Nullable PacketEncoder encoder;
@@ -58,7 +58,7 @@ final class Outbound implements TurnWriter {
 
     private int timedArrival;
 
-    Outbound(ChannelHandlerContext context, IoLane lane, Broker broker) {
+    Outbound(ChannelHandlerContext context, EventLoopDelivery lane, Broker broker) {
         this.context = context;
         this.lane = lane;
         this.clock = broker.clock();

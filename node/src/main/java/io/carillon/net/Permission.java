@@ -1,8 +1,8 @@
 package io.carillon.net;
 
 import io.carillon.auth.Access;
+import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Identity;
-import io.carillon.auth.Ruling;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import java.util.regex.Pattern;
@@ -23,10 +23,10 @@ public final class Permission {
     }
 
     /** What that answers, and why; for people. */
-    public static Ruling whyPublish(
+    public static AccessDecision whyPublish(
             Access access, Identity identity, Topic topic, QoS qos, boolean retain) {
         return isOwn(topic)
-                ? new Ruling(false, "topics that begin with $SYS/ are the broker's own")
+                ? new AccessDecision(false, "topics that begin with $SYS/ are the broker's own")
                 : access.whyPublish(identity, topic, qos, retain);
     }
 

@@ -9,7 +9,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.lane.NetCount;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.shard.Publication;
 import io.carillon.topic.Match;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class PublishFlow implements AckQueue.Sink {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
 
-    private final Wire wire;
+    private final ClientConnection connection;
     private final Broker broker;
     private final Client client;
     private final SessionLink session;
@@ -45,24 +45,30 @@ final class PublishFlow implements AckQueue.Sink {
      */
     private @Nullable Boolean isBridge;
 
-    PublishFlow(Wire wire, Broker broker, Client client, SessionLink session, ReceiveQuota quota) {
-        this.wire = wire;
+    PublishFlow(
+            ClientConnection connection,
+            Broker broker,
+            Client client,
+            SessionLink session,
+            ReceiveQuota quota) {
+        this.connection = connection;
         this.broker = broker;
         this.client = client;
         this.session = session;
         this.quota = quota;
         this.routes = new PublishRoutes(broker.access());
-        this.acks = new AckQueue(wire.lane(), this, broker.limits().publishTimeoutMillis());
+        this.acks = new AckQueue(connection.lane(), this, broker.limits().publishTimeoutMillis());
         PublishRate rate = broker.limits().publishRate();
-        this.throttle = rate.isLimited() ? new PublishThrottle(wire, client.id(), rate) : null;
+        this.throttle =
+                rate.isLimited() ? new PublishThrottle(connection, client.id(), rate) : null;
     }
 
     void publish(Publish received) {
-        wire.publishReceived();
+        connection.publishReceived();
         if (throttle != null) {
             throttle.published(received.message().bytes());
         }
-        Publish packet = wire.timed(received);
+        Publish packet = connection.timed(received);
         check(packet);
         PublishRoute route = routes.of(packet.message().topic());
         if (!route.allows(packet.qos(), packet.retain(), broker.access(), client.identity())) {
@@ -147,15 +153,16 @@ final class PublishFlow implements AckQueue.Sink {
     }
 
     private void refuse(Publish packet) {
-        wire.count(NetCount.PUBLISHES_NOT_AUTHORIZED);
-        wire.decided(packet.message().topic().name(), packet.qos(), Decision.Reason.NOT_AUTHORIZED);
+        connection.count(NetCount.PUBLISHES_NOT_AUTHORIZED);
+        connection.decided(
+                packet.message().topic().name(), packet.qos(), DropRecord.Reason.NOT_AUTHORIZED);
         if (!refusalLogged) {
             refusalLogged = true;
             LOG.info(
                     "client {} at {} may not publish to {}{}: the message is dropped; on"
                             + " this connection that is not said again",
                     client.id(),
-                    wire.address(),
+                    connection.address(),
                     packet.message().topic(),
                     Permission.whyPublish(
                                     broker.access(),
@@ -183,7 +190,7 @@ final class PublishFlow implements AckQueue.Sink {
     /** The message is stored and handed over wherever it must be, or will not be. */
     @Override
     public void acknowledge(int packetId, QoS qos, ReasonCode outcome) {
-        if (wire.isClosed()) {
+        if (connection.isClosed()) {
             return;
         }
         // 3.x has no negative acknowledgement. What a full queue refuses by its policy is counted
@@ -201,11 +208,11 @@ final class PublishFlow implements AckQueue.Sink {
                     "client {} at {}: what it publishes can't be stored ({}); on this connection"
                             + " that is not said again",
                     client.id(),
-                    wire.address(),
+                    connection.address(),
                     fullDisk == null ? outcome : fullDisk);
         }
         if (outcome.isError() && !client.isV5() && !dropped) {
-            wire.close(
+            connection.close(
                     outcome,
                     "message "
                             + packetId
@@ -235,7 +242,7 @@ final class PublishFlow implements AckQueue.Sink {
     @Override
     public void overdue() {
         String fullDisk = broker.sessions().fullDisk();
-        wire.close(
+        connection.close(
                 ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
                 "a message was not stored within mqtt.publishTimeout"
                         + (fullDisk == null ? "" : ": " + fullDisk));
@@ -259,7 +266,7 @@ final class PublishFlow implements AckQueue.Sink {
     }
 
     private void send(Packet packet) {
-        wire.write(packet);
+        connection.write(packet);
         quota.sent(packet);
     }
 

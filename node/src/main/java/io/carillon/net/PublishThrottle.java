@@ -17,7 +17,7 @@ final class PublishThrottle extends Timeouts.Entry {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final Wire wire;
+    private final ClientConnection connection;
     private final String clientId;
     private final PublishRate rate;
     private boolean logged;
@@ -26,8 +26,8 @@ final class PublishThrottle extends Timeouts.Entry {
     private long messagesUntil;
     private long bytesUntil;
 
-    PublishThrottle(Wire wire, String clientId, PublishRate rate) {
-        this.wire = wire;
+    PublishThrottle(ClientConnection connection, String clientId, PublishRate rate) {
+        this.connection = connection;
         this.clientId = clientId;
         this.rate = rate;
         this.messagesUntil = now();
@@ -41,16 +41,16 @@ final class PublishThrottle extends Timeouts.Entry {
         bytesUntil = used(bytesUntil, now, bytes, rate.bytes());
         long early = Math.max(messagesUntil - now, bytesUntil - now) - SECOND;
         if (early > 0) {
-            wire.gate().shut(ReadGate.Reason.PUBLISH_RATE);
-            wire.lane().timeouts().set(this, early);
-            wire.count(NetCount.PUBLISHERS_THROTTLED);
+            connection.gate().shut(ReadGate.Reason.PUBLISH_RATE);
+            connection.lane().timeouts().set(this, early);
+            connection.count(NetCount.PUBLISHERS_THROTTLED);
             if (!logged) {
                 logged = true;
                 LOG.info(
                         "client {} at {} publishes more than mqtt.publishRate allows and is read"
                                 + " from more slowly",
                         clientId,
-                        wire.address());
+                        connection.address());
             }
         }
     }
@@ -61,15 +61,15 @@ final class PublishThrottle extends Timeouts.Entry {
     }
 
     private long now() {
-        return wire.lane().loop().ticker().nanoTime();
+        return connection.lane().loop().ticker().nanoTime();
     }
 
     @Override
     protected void timedOut() {
-        wire.gate().open(ReadGate.Reason.PUBLISH_RATE);
+        connection.gate().open(ReadGate.Reason.PUBLISH_RATE);
     }
 
     void stop() {
-        wire.lane().timeouts().clear(this);
+        connection.lane().timeouts().clear(this);
     }
 }

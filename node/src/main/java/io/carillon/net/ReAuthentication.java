@@ -1,11 +1,11 @@
 package io.carillon.net;
 
+import io.carillon.auth.AuthResult;
+import io.carillon.auth.AuthResult.Accepted;
+import io.carillon.auth.AuthResult.Challenge;
+import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.EnhancedAuthenticator.Exchange;
 import io.carillon.auth.Identity;
-import io.carillon.auth.Verdict;
-import io.carillon.auth.Verdict.Accepted;
-import io.carillon.auth.Verdict.Challenge;
-import io.carillon.auth.Verdict.Refused;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  */
 @OnEventLoop
 final class ReAuthentication {
-    private final Wire wire;
+    private final ClientConnection connection;
     private final Broker broker;
     private final Client client;
     private @Nullable Exchange exchange;
     private boolean ourTurn;
 
-    ReAuthentication(Wire wire, Broker broker, Client client) {
-        this.wire = wire;
+    ReAuthentication(ClientConnection connection, Broker broker, Client client) {
+        this.connection = connection;
         this.broker = broker;
         this.client = client;
     }
@@ -57,22 +57,23 @@ final class ReAuthentication {
         }
         exchange = current;
         ourTurn = true;
-        current.step(packet.data(), verdict -> wire.run(() -> judged(method, verdict)));
+        current.step(packet.data(), result -> connection.run(() -> judged(method, result)));
     }
 
     private Exchange begin(String method) {
-        return broker.access().begin(method, wire.login(client.id(), null, null));
+        return broker.access().begin(method, connection.login(client.id(), null, null));
     }
 
-    private void judged(String method, Verdict verdict) {
-        if (wire.isClosed()) {
+    private void judged(String method, AuthResult result) {
+        if (connection.isClosed()) {
             return;
         }
         ourTurn = false;
-        switch (verdict) {
+        switch (result) {
             case Accepted(Identity identity, byte[] data) -> {
                 if (!Objects.equals(identity.userName(), client.identity().userName())) {
-                    wire.close(ReasonCode.NOT_AUTHORIZED, "re-authentication as another user");
+                    connection.close(
+                            ReasonCode.NOT_AUTHORIZED, "re-authentication as another user");
                     return;
                 }
                 exchange = null;
@@ -81,12 +82,12 @@ final class ReAuthentication {
             // [MQTT-4.12.0-2]
             case Challenge(byte[] data) -> answer(ReasonCode.CONTINUE_AUTHENTICATION, method, data);
             // [MQTT-4.12.1-2]
-            case Refused(ReasonCode reason, String cause) -> wire.close(reason, cause);
+            case Refused(ReasonCode reason, String cause) -> connection.close(reason, cause);
         }
     }
 
     private void answer(ReasonCode reason, String method, byte @Nullable [] data) {
-        wire.write(new Auth(reason, method, data, null, UserProperties.NONE));
+        connection.write(new Auth(reason, method, data, null, UserProperties.NONE));
     }
 
     private static ProtocolViolation violation(String cause) {

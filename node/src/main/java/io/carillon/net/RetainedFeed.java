@@ -33,7 +33,7 @@ final class RetainedFeed {
      */
     private static final int SEEN_MAX = 1_024;
 
-    private final Wire wire;
+    private final ClientConnection connection;
     private final List<RetainedSource> sources;
     private final RouteBarrier stored;
     private final TransientSubscriber session;
@@ -74,11 +74,11 @@ final class RetainedFeed {
      * @param stored runs a task once messages that were delivered by now are retained
      */
     RetainedFeed(
-            Wire wire,
+            ClientConnection connection,
             List<RetainedSource> sources,
             RouteBarrier stored,
             TransientSubscriber session) {
-        this.wire = wire;
+        this.connection = connection;
         this.sources = sources;
         this.stored = stored;
         this.session = session;
@@ -127,7 +127,7 @@ final class RetainedFeed {
     private void readOnceStored() {
         reading = true;
         long number = ++reads;
-        stored.await(() -> wire.lane().post(() -> readAgain(number)));
+        stored.await(() -> connection.lane().post(() -> readAgain(number)));
     }
 
     private void readAgain(long number) {
@@ -219,7 +219,8 @@ final class RetainedFeed {
         if (source != null && next != null) {
             reading = true;
             long number = ++reads;
-            source.read(next, page -> wire.lane().post(() -> take(number, new Page(next, page))));
+            source.read(
+                    next, page -> connection.lane().post(() -> take(number, new Page(next, page))));
         }
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * What a connection does with packets: first it lets the client in, then it serves it. On the event
  * loop.
  */
-sealed interface Stage permits ConnectFlow, Conversation {
+sealed interface Stage permits ConnectFlow, ConnectedStage {
     /** A packet has come. */
     void packet(Packet packet);
 
@@ -25,7 +25,7 @@ sealed interface Stage permits ConnectFlow, Conversation {
     void ended();
 
     /** What to remember of its end, or null if it never said who it is. */
-    Endings.@Nullable Ending ending(ReasonCode reason, String cause, long nowMillis);
+    DisconnectHistory.@Nullable Ending ending(ReasonCode reason, String cause, long nowMillis);
 
     /** Who it is, for logs. */
     String clientName();

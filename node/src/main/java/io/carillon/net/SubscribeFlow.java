@@ -11,7 +11,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.net.lane.NetCount;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SubscribeCommand;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class SubscribeFlow {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
 
-    private final Wire wire;
+    private final ClientConnection connection;
     private final Broker broker;
     private final Client client;
     private final boolean isDurable;
@@ -37,8 +37,8 @@ final class SubscribeFlow {
      *
      * @param isDurable whether its session may be older than this connection, and than the limits
      */
-    SubscribeFlow(Wire wire, Broker broker, Client client, boolean isDurable) {
-        this.wire = wire;
+    SubscribeFlow(ClientConnection connection, Broker broker, Client client, boolean isDurable) {
+        this.connection = connection;
         this.broker = broker;
         this.client = client;
         this.isDurable = isDurable;
@@ -64,10 +64,10 @@ final class SubscribeFlow {
 
     private SubscribeCommand.Item noted(Subscribe.Request request, SubscribeCommand.Item outcome) {
         if (outcome instanceof SubscribeCommand.Refused) {
-            wire.decided(
+            connection.decided(
                     request.filter(),
                     request.options().maximumQos(),
-                    Decision.Reason.SUBSCRIPTION_REFUSED);
+                    DropRecord.Reason.SUBSCRIPTION_REFUSED);
         }
         return outcome;
     }
@@ -106,11 +106,11 @@ final class SubscribeFlow {
         // Asking for more than the highest QoS is no error [MQTT-3.2.2-10].
         QoS qos = allowed(filter, options.maximumQos().min(broker.limits().maximumQos()));
         if (qos == null) {
-            wire.count(NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED);
+            connection.count(NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED);
             LOG.info(
                     "client {} at {} may not subscribe to {}{}",
                     client.id(),
-                    wire.address(),
+                    connection.address(),
                     filter,
                     broker.access()
                             .whySubscribe(client.identity(), filter, QoS.AT_MOST_ONCE)
@@ -145,20 +145,20 @@ final class SubscribeFlow {
     }
 
     private SubscribeCommand.Refused unsupported(ReasonCode reason, String cause) {
-        wire.count(NetCount.SUBSCRIPTIONS_NOT_SUPPORTED);
-        LOG.info("client {} at {} cannot subscribe: {}", client.id(), wire.address(), cause);
+        connection.count(NetCount.SUBSCRIPTIONS_NOT_SUPPORTED);
+        LOG.info("client {} at {} cannot subscribe: {}", client.id(), connection.address(), cause);
         return new SubscribeCommand.Refused(reason);
     }
 
     /** The session has decided on the filters that were let through. */
-    static void answered(Wire wire, Suback answer) {
+    static void answered(ClientConnection connection, Suback answer) {
         if (answer.reasons().contains(ReasonCode.QUOTA_EXCEEDED)) {
             LOG.info(
                     "client {} at {} has as many subscriptions as it may"
                             + " (mqtt.maxSubscriptionsPerClient; if its session is durable also"
                             + " mqtt.sessions.maxBytes and maxBytesPerUser)",
-                    wire.clientId(),
-                    wire.address());
+                    connection.clientId(),
+                    connection.address());
         }
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class TransientLink implements SessionLink {
     private static final int SUBSCRIPTIONS_TOLD_MAX = 1_000;
 
-    private final Wire wire;
+    private final ClientConnection connection;
     private final Broker broker;
     private final Client client;
     private final ReceiveQuota quota;
@@ -29,14 +29,22 @@ final class TransientLink implements SessionLink {
     private final TransientSession session;
     private @Nullable TransientSubscriptions subscriptions;
 
-    TransientLink(Wire wire, Broker broker, Client client, Terms terms, ReceiveQuota quota) {
-        this.wire = wire;
+    TransientLink(
+            ClientConnection connection,
+            Broker broker,
+            Client client,
+            NegotiatedOptions negotiated,
+            ReceiveQuota quota) {
+        this.connection = connection;
         this.broker = broker;
         this.client = client;
         this.quota = quota;
         this.subscriber =
                 new TransientSubscriber(
-                        wire, broker, client, terms.connect().properties().receiveMaximum());
+                        connection,
+                        broker,
+                        client,
+                        negotiated.connect().properties().receiveMaximum());
         this.session = subscriber.session();
     }
 
@@ -53,7 +61,7 @@ final class TransientLink implements SessionLink {
     private TransientSubscriptions subscriptions() {
         TransientSubscriptions current = subscriptions;
         if (current == null) {
-            current = new TransientSubscriptions(wire, broker, subscriber);
+            current = new TransientSubscriptions(connection, broker, subscriber);
             subscriptions = current;
         }
         return current;
@@ -66,13 +74,13 @@ final class TransientLink implements SessionLink {
             case Pubrec pubrec -> {
                 Pubrel pubrel = session.pubrec(pubrec);
                 if (pubrel != null) {
-                    wire.write(pubrel); // at once, so in their order [MQTT3-4.6.0-4]
+                    connection.write(pubrel); // at once, so in their order [MQTT3-4.6.0-4]
                 }
             }
             case Pubcomp pubcomp -> session.pubcomp(pubcomp);
             case Pubrel pubrel -> {
                 Pubcomp pubcomp = session.pubrel(pubrel);
-                wire.write(pubcomp);
+                connection.write(pubcomp);
                 quota.sent(pubcomp);
             }
             default -> throw new IllegalArgumentException(packet + " is no answer");

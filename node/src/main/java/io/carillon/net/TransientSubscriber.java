@@ -8,11 +8,11 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.net.lane.LaneSubscriber;
+import io.carillon.net.lane.LoopSubscriber;
 import io.carillon.net.lane.NetCount;
-import io.carillon.session.Decision;
 import io.carillon.session.Delivery;
-import io.carillon.session.Drops;
+import io.carillon.session.DropListener;
+import io.carillon.session.DropRecord;
 import io.carillon.session.QueueSize;
 import io.carillon.session.Share;
 import io.carillon.session.TransientSession;
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * the client as fast as that takes them.
  */
 @OnEventLoop
-final class TransientSubscriber implements LaneSubscriber, Drops {
-    private final Wire wire;
+final class TransientSubscriber implements LoopSubscriber, DropListener {
+    private final ClientConnection connection;
     private final Broker broker;
     private final String clientId;
     private final Identity identity;
@@ -46,8 +46,9 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
 
     private int accountedInFlight;
 
-    TransientSubscriber(Wire wire, Broker broker, Client client, int receiveMaximum) {
-        this.wire = wire;
+    TransientSubscriber(
+            ClientConnection connection, Broker broker, Client client, int receiveMaximum) {
+        this.connection = connection;
         this.broker = broker;
         this.clientId = client.id();
         this.identity = client.identity();
@@ -66,7 +67,7 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
         }
         RetainedFeed feed = retained;
         if (feed == null) {
-            feed = new RetainedFeed(wire, broker.retained(), broker.routes(), this);
+            feed = new RetainedFeed(connection, broker.retained(), broker.routes(), this);
             retained = feed;
         }
         subscriptions.forEach(feed::add);
@@ -75,7 +76,7 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
 
     @Override
     public int lane() {
-        return wire.lane().index();
+        return connection.lane().index();
     }
 
     @Override
@@ -95,7 +96,7 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
                 passOn(publication.with(null), target.sharedFilter());
                 return;
             }
-            Drops.Cause drop =
+            DropListener.Cause drop =
                     send(
                             publication.message(),
                             // [MQTT-3.8.4-8] [MQTT3-3.8.4-6]
@@ -108,14 +109,15 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
                 tell(retained, publication.message().topic(), drop);
             }
         } catch (RuntimeException e) {
-            wire.failed(e);
+            connection.failed(e);
         }
     }
 
-    private static void tell(RetainedFeed feed, Topic topic, Drops.@Nullable Cause drop) {
+    private static void tell(RetainedFeed feed, Topic topic, DropListener.@Nullable Cause drop) {
         if (drop == null) {
             feed.seen(topic);
-        } else if (drop == Drops.Cause.SLOW_READER || drop == Drops.Cause.QUEUE_FULL) {
+        } else if (drop == DropListener.Cause.SLOW_READER
+                || drop == DropListener.Cause.QUEUE_FULL) {
             feed.missed(topic);
         }
     }
@@ -136,21 +138,21 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
     }
 
     /** Says why the message is dropped, or null. */
-    private Drops.@Nullable Cause send(
+    private DropListener.@Nullable Cause send(
             Message message, QoS qos, boolean retain, int[] identifiers, @Nullable Share share) {
         if (qos.acknowledged()) {
             if (isMemoryFull()) {
-                dropped(message, qos, Drops.Cause.QUEUE_FULL);
-                return Drops.Cause.QUEUE_FULL;
+                dropped(message, qos, DropListener.Cause.QUEUE_FULL);
+                return DropListener.Cause.QUEUE_FULL;
             }
             session.add(new Delivery(message, qos, retain, identifiers, share));
             sendWaiting();
             return null;
         }
         // [MQTT-4.3.1-1] [MQTT3-4.3.1-1]
-        Drops.Cause obstacle = obstacle(message, qos, retain, identifiers);
+        DropListener.Cause obstacle = obstacle(message, qos, retain, identifiers);
         if (obstacle == null) {
-            wire.publishSent();
+            connection.publishSent();
         } else {
             dropped(message, qos, obstacle);
         }
@@ -161,39 +163,39 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
      * True while the clients of this loop hold too much: only who has nothing waiting gets more.
      */
     private boolean isMemoryFull() {
-        return wire.lane().memory().queuesFull() && session.waiting() > 0;
+        return connection.lane().memory().queuesFull() && session.waiting() > 0;
     }
 
     /** Sends a QoS 0 message, or says why not. */
-    private Drops.@Nullable Cause obstacle(
+    private DropListener.@Nullable Cause obstacle(
             Message message, QoS qos, boolean retain, int[] identifiers) {
         if (!mayGet(message.topic())) {
-            return Drops.Cause.NOT_ALLOWED;
+            return DropListener.Cause.NOT_ALLOWED;
         }
-        if (wire.out().takesNoMore()) {
-            return Drops.Cause.SLOW_READER;
+        if (connection.out().takesNoMore()) {
+            return DropListener.Cause.SLOW_READER;
         }
         if (message.expiresAtMillis() != Message.NEVER
                 && message.expired(broker.clock().earliestMillis())) {
-            return Drops.Cause.EXPIRED;
+            return DropListener.Cause.EXPIRED;
         }
         Publish packet = new Publish(message, qos, retain, false, 0, identifiers, 0);
-        return wire.write(packet) ? null : Drops.Cause.TOO_LARGE;
+        return connection.write(packet) ? null : DropListener.Cause.TOO_LARGE;
     }
 
     /** Sends QoS 1 and 2 messages as far as the client and the channel take them. */
     private void sendWaiting() {
-        while (session.waiting() > 0 && !wire.out().congested()) {
+        while (session.waiting() > 0 && !connection.out().congested()) {
             Publish next = session.next(broker.clock().earliestMillis());
             if (next == null) {
                 break;
             }
             if (!mayGet(next.message().topic())) {
-                session.unsendable(next.packetId(), Drops.Cause.NOT_ALLOWED);
-            } else if (wire.write(next)) {
-                wire.publishSent();
+                session.unsendable(next.packetId(), DropListener.Cause.NOT_ALLOWED);
+            } else if (connection.write(next)) {
+                connection.publishSent();
             } else {
-                session.unsendable(next.packetId(), Drops.Cause.TOO_LARGE);
+                session.unsendable(next.packetId(), DropListener.Cause.TOO_LARGE);
             }
         }
         account();
@@ -215,10 +217,10 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
 
     private void account() {
         long waiting = session.waitingBytes();
-        wire.lane().memory().queued(waiting - accountedBytes);
+        connection.lane().memory().queued(waiting - accountedBytes);
         accountedBytes = waiting;
         int inFlight = session.inFlight();
-        wire.lane().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
+        connection.lane().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
         accountedInFlight = inFlight;
     }
 
@@ -231,7 +233,7 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
                 new QueueSize(session.waiting(), session.waitingBytes(), session.inFlight()),
                 isMemoryFull() || session.isFullFor(like.bytes()),
                 session.isWindowFull(),
-                wire.out().takesNoMore(),
+                connection.out().takesNoMore(),
                 null,
                 false,
                 List.of());
@@ -239,7 +241,9 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
 
     /** True if the client is about to have what it was sent before. */
     boolean hasRoom() {
-        return online && !wire.out().congested() && session.waiting() < RetainedFeed.WAITING_MAX;
+        return online
+                && !connection.out().congested()
+                && session.waiting() < RetainedFeed.WAITING_MAX;
     }
 
     boolean subscribed(String filter) {
@@ -259,13 +263,13 @@ final class TransientSubscriber implements LaneSubscriber, Drops {
     }
 
     @Override
-    public void dropped(Delivery delivery, Drops.Cause cause) {
+    public void dropped(Delivery delivery, DropListener.Cause cause) {
         dropped(delivery.message(), delivery.qos(), cause);
     }
 
-    private void dropped(Message message, QoS qos, Drops.Cause cause) {
-        wire.decided(message.topic().name(), qos, Decision.Reason.of(cause));
-        wire.count(
+    private void dropped(Message message, QoS qos, DropListener.Cause cause) {
+        connection.decided(message.topic().name(), qos, DropRecord.Reason.of(cause));
+        connection.count(
                 switch (cause) {
                     case QUEUE_FULL -> NetCount.DROPPED_QUEUE_FULL;
                     case EXPIRED -> NetCount.DROPPED_EXPIRED;

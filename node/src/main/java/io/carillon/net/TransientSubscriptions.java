@@ -23,7 +23,7 @@ final class TransientSubscriptions {
     /** So many SUBSCRIBEs may wait for other nodes; then the client is not read from. */
     private static final int SUBSCRIBING_MAX = 16;
 
-    private final Wire wire;
+    private final ClientConnection connection;
     private final Broker broker;
     private final TransientSubscriber subscriber;
     private final TransientSession session;
@@ -31,8 +31,9 @@ final class TransientSubscriptions {
     /** SUBSCRIBEs that wait for other nodes. */
     private int subscribing;
 
-    TransientSubscriptions(Wire wire, Broker broker, TransientSubscriber subscriber) {
-        this.wire = wire;
+    TransientSubscriptions(
+            ClientConnection connection, Broker broker, TransientSubscriber subscriber) {
+        this.connection = connection;
         this.broker = broker;
         this.subscriber = subscriber;
         this.session = subscriber.session();
@@ -52,16 +53,16 @@ final class TransientSubscriptions {
         // [MQTT-3.8.4-1] [MQTT-3.8.4-2] [MQTT-3.8.4-6] [MQTT-3.9.3-1] [MQTT-2.2.1-6]
         // [MQTT3-3.8.4-1] [MQTT3-3.8.4-2] [MQTT3-3.8.4-5] [MQTT3-3.9.3-1] [MQTT3-2.3.1-7]
         Suback suback = new Suback(command.packetId(), reasons);
-        SubscribeFlow.answered(wire, suback);
+        SubscribeFlow.answered(connection, suback);
         if (++subscribing == SUBSCRIBING_MAX) {
-            wire.gate().shut(ReadGate.Reason.SUBSCRIBING);
+            connection.gate().shut(ReadGate.Reason.SUBSCRIBING);
         }
-        broker.routes().await(() -> wire.run(() -> subscribed(suback, wantRetained)));
+        broker.routes().await(() -> connection.run(() -> subscribed(suback, wantRetained)));
     }
 
     private ReasonCode subscribe(Subscription subscription, List<Subscription> wantRetained) {
         if (!session.subscribed(subscription.filter().text()) && isFullFor(subscription)) {
-            wire.count(NetCount.SUBSCRIPTIONS_TOO_MANY);
+            connection.count(NetCount.SUBSCRIPTIONS_TOO_MANY);
             return ReasonCode.QUOTA_EXCEEDED;
         }
         boolean fresh = session.subscribe(subscription);
@@ -90,13 +91,13 @@ final class TransientSubscriptions {
     }
 
     private void subscribed(Suback suback, List<Subscription> wantRetained) {
-        if (wire.isClosed()) {
+        if (connection.isClosed()) {
             return;
         }
         if (subscribing-- == SUBSCRIBING_MAX) {
-            wire.gate().open(ReadGate.Reason.SUBSCRIBING);
+            connection.gate().open(ReadGate.Reason.SUBSCRIBING);
         }
-        wire.write(suback);
+        connection.write(suback);
         subscriber.addRetained(wantRetained);
     }
 
@@ -114,6 +115,6 @@ final class TransientSubscriptions {
             }
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);
         }
-        wire.write(new Unsuback(packet.packetId(), reasons));
+        connection.write(new Unsuback(packet.packetId(), reasons));
     }
 }

@@ -1,17 +1,18 @@
 /**
  * Client connections: what happens between the bytes of one client and the rest of the broker. A
  * connection and all its parts live on one event loop; what comes from other threads is carried
- * there ({@code ConnectionOutlet} for what a shard says, {@code lane.IoLane} for what is published,
- * {@code AckQueue} for receipts).
+ * there ({@code LocalClientChannel} for what a shard says, {@code lane.EventLoopDelivery} for what
+ * is published, {@code AckQueue} for receipts).
  *
  * <h2>How it works</h2>
  *
  * <ul>
- *   <li>{@code Connection} is Netty's handler and hands on to {@code Wire}, which decodes, catches
- *       what is wrong with a packet in one place, and ends the connection once.
- *   <li>Packets go to a {@code Stage}: {@code ConnectFlow} lets the client in, {@code Conversation}
- *       serves it. {@code PublishFlow}, {@code SubscribeFlow} and {@code ReAuthentication} are one
- *       flow each.
+ *   <li>{@code ConnectionHandler} is Netty's handler and hands on to {@code ClientConnection},
+ *       which decodes, catches what is wrong with a packet in one place, and ends the connection
+ *       once.
+ *   <li>Packets go to a {@code Stage}: {@code ConnectFlow} lets the client in, {@code
+ *       ConnectedStage} serves it. {@code PublishFlow}, {@code SubscribeFlow} and {@code
+ *       ReAuthentication} are one flow each.
  *   <li>{@code SessionLink} is the way to the session: {@code TransientLink} has it, {@code
  *       DurableLink} forwards to its shard, one batch per turn.
  *   <li>{@code Outbound} encodes into one buffer per turn; the loop flushes all connections that
@@ -25,7 +26,7 @@
  *       targets of what it publishes cannot follow, and while it has too much unacknowledged.
  *   <li>What is written: above the limit of the channel QoS 0 is dropped, QoS 1 and 2 wait in the
  *       session's queue, which drops by its policy; who does not read for long is disconnected.
- *       {@code lane.LaneMemory} holds when very many do that at once.
+ *       {@code lane.LoopMemory} holds when very many do that at once.
  *   <li>Retained messages come page by page, the next when the client has taken the last.
  * </ul>
  *

@@ -34,7 +34,7 @@ import io.carillon.net.listen.Listeners;
 import io.carillon.net.listen.PortGuard;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Subscriber;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,8 +68,9 @@ record AdminApi(
      */
     AdminServer start() throws StartException {
         CarillonConfig config = config();
-        Feeds feeds = new Feeds(core.trie(), core.ground().routes(), core.lanes().lanes().size());
-        NodeControl control = new NodeControl(name(), answers(), core.ground().others(), feeds);
+        Feeds feeds =
+                new Feeds(core.trie(), core.deployment().routes(), core.lanes().lanes().size());
+        NodeControl control = new NodeControl(name(), answers(), core.deployment().others(), feeds);
         try {
             return AdminServer.start(
                     Limits.admin(config.admin(), config.node().dataDir()),
@@ -101,7 +102,7 @@ record AdminApi(
         return new Answers(
                 new NodeFacts(
                         name(), Version.TEXT, dataDir, core.readiness(), metrics, this::listening),
-                core.ground().steering(core.shards()),
+                core.deployment().steering(core.shards()),
                 new Maintenance(
                         name(),
                         effective.toYaml(),
@@ -133,7 +134,8 @@ record AdminApi(
 
     private Diagnosis diagnosis() {
         Watchers watchers = new Watchers(core.lanes(), core.shards());
-        Lanes all = new Lanes(core.lanes().lanes().size(), config().cluster().shards());
+        DeliveryLoops all =
+                new DeliveryLoops(core.lanes().lanes().size(), config().cluster().shards());
         return new Diagnosis(
                 new Explainer(
                         name(),
@@ -141,7 +143,7 @@ record AdminApi(
                         new Routes(all, this::nodeOf),
                         connections.admin(),
                         core.shards().admin(),
-                        core.ways()),
+                        core.shardDelivery()),
                 new Traces(name(), watchers, core.ioLoops().group()),
                 new TrafficMeter(name(), metrics, core.lanes(), watchers, core.ioLoops().group()));
     }

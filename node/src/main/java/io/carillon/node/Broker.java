@@ -96,7 +96,7 @@ public final class Broker implements AutoCloseable {
         ListenCounts listenCounts = new ListenCounts();
         Core core = Core.start(config, parts, listenCounts.refusals());
         stored = core.stored().toString();
-        Ground ground = core.ground();
+        Deployment deployment = core.deployment();
         IoLoops ioLoops = core.ioLoops();
 
         // Connections, as listeners will make them.
@@ -159,11 +159,11 @@ public final class Broker implements AutoCloseable {
                                         Counters.tables(
                                                 core.lanes(),
                                                 core.shardMetrics(),
-                                                ground::logStats,
+                                                deployment::logStats,
                                                 loops::delays))
                                 .show(List.of(LoginFigures.table(core.access().logins())))
                                 .show(List.of(BridgeFigures.table(bridges)))
-                                .show(ground.tables()));
+                                .show(deployment.tables()));
         httpAddress = telemetry.address();
         AtomicReference<@Nullable Listeners> opened = new AtomicReference<>();
         if (config.admin().enabled()) {
@@ -187,7 +187,7 @@ public final class Broker implements AutoCloseable {
         // Clients.
         long timeoutMillis = config.node().shutdownTimeoutMillis();
         parts.add("connections", new Departure(connections, ioLoops.group(), timeoutMillis));
-        parts.add("leaderships", ground::drain);
+        parts.add("leaderships", deployment::drain);
         Map<String, ListenerInfo> infos =
                 config.listeners().values().stream()
                         .collect(Collectors.toMap(ListenerConfig::name, Broker::info));
@@ -227,12 +227,12 @@ public final class Broker implements AutoCloseable {
         }
         core.bans().listen(ban -> expel(ban, connections.admin()));
         core.access().passwords().ifPresent(users -> users.file().listen(connections::review));
-        ground.share(core.bans());
-        ground.join(
+        deployment.share(core.bans());
+        deployment.join(
                 (reason, max) -> connections.close(max, ReasonCode.USE_ANOTHER_SERVER, reason),
                 connections::messagesMissed);
-        serving = ground.serving();
-        over = ground.over();
+        serving = deployment.serving();
+        over = deployment.over();
         return open;
     }
 

@@ -6,10 +6,10 @@ import io.carillon.auth.AnonymousAuthenticator;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthenticatorChain;
 import io.carillon.auth.Authorizer;
+import io.carillon.auth.BanCheck;
 import io.carillon.auth.ClientIdRule;
 import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.EnhancedAuthenticator;
-import io.carillon.auth.Exclusions;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.GrantedTopics;
 import io.carillon.auth.Identity;
@@ -49,7 +49,7 @@ final class ClientAccess implements AutoCloseable {
     private final Access access;
 
     private ClientAccess(
-            CarillonConfig config, ScheduledExecutorService timer, Exclusions bans, Parts parts)
+            CarillonConfig config, ScheduledExecutorService timer, BanCheck bans, Parts parts)
             throws StartException, AuthException {
         this.parts = parts;
         AuthConfig auth = config.auth();
@@ -86,7 +86,7 @@ final class ClientAccess implements AutoCloseable {
                     parts.add("webhook", new WebhookCheck(auth.webhook().get(), clock, failures)));
         }
         for (ListenerConfig listener : config.listeners().values()) {
-            LOG.info("{}", Admittance.of(listener, auth, checks));
+            LOG.info("{}", AccessSummary.of(listener, auth, checks));
         }
         checks.addFirst(Sensors.users(config));
         checks.addFirst(certificates);
@@ -140,7 +140,7 @@ final class ClientAccess implements AutoCloseable {
      * @param bans looked at before anything else
      * @throws StartException if one of the files can't be used
      */
-    static ClientAccess open(CarillonConfig config, ScheduledExecutorService timer, Exclusions bans)
+    static ClientAccess open(CarillonConfig config, ScheduledExecutorService timer, BanCheck bans)
             throws StartException {
         Parts parts = new Parts();
         try {

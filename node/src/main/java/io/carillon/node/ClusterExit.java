@@ -1,9 +1,9 @@
 package io.carillon.node;
 
 import io.carillon.admin.Backups;
-import io.carillon.cluster.ownership.founding.Charter;
-import io.carillon.cluster.ownership.founding.Standing;
-import io.carillon.cluster.ownership.founding.StoredCharter;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.ownership.founding.BootstrapStatus;
+import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.replication.raft.StandaloneState;
 import io.carillon.config.CarillonConfig;
 import io.carillon.node.cluster.ClusterCore;
@@ -43,8 +43,8 @@ final class ClusterExit {
         Requests requests = new Requests(config.node().dataDir());
         try (Store store = StoppedNode.store(config)) {
             NodeRecord.check(store, config.cluster().shards());
-            StoredCharter charter = new StoredCharter(store, ClusterCore.SPACE);
-            Standing held = charter.held();
+            StoredBootstrapRecord charter = new StoredBootstrapRecord(store, ClusterCore.SPACE);
+            BootstrapStatus held = charter.held();
             if (held == null) {
                 out.println("This is no node of a cluster: there is nothing to do.");
                 return 0;
@@ -69,10 +69,10 @@ final class ClusterExit {
         }
     }
 
-    private void check(Store store, Standing held) throws StartException {
+    private void check(Store store, BootstrapStatus held) throws StartException {
         if (!StandaloneState.isReplicated(store)) {
-            Charter charter = held.charter();
-            if (charter != null && charter.beginsWith(held.from())) {
+            BootstrapRecord bootstrapRecord = held.bootstrapRecord();
+            if (bootstrapRecord != null && bootstrapRecord.beginsWith(held.from())) {
                 return; // the cluster has stored nothing yet
             }
             throw new StartException(
@@ -91,7 +91,7 @@ final class ClusterExit {
         }
     }
 
-    private void leave(Store store, Standing held, StoredCharter charter) {
+    private void leave(Store store, BootstrapStatus held, StoredBootstrapRecord charter) {
         try (Batch batch = store.newBatch()) {
             charter.forget(batch);
             if (StandaloneState.isReplicated(store)) {

@@ -8,22 +8,22 @@ import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.MqttConfig;
 import io.carillon.delivery.Router;
-import io.carillon.delivery.Ways;
+import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.metrics.Readiness;
 import io.carillon.net.MessageRouter;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.net.listen.IoLoops;
 import io.carillon.net.listen.PortGuard;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.cluster.ClusterException;
 import io.carillon.node.cluster.ClusterNode;
-import io.carillon.shard.Lane;
-import io.carillon.shard.Publisher;
+import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.RetainedSource;
 import io.carillon.shard.RightfulRetained;
 import io.carillon.shard.ShardMetrics;
+import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
 import io.carillon.shard.Spaces;
 import io.carillon.storage.Space;
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * @param stored what the store had at the start
  * @param time what deadlines go by
  * @param readiness told why the node is not ready, if its cluster is the reason
- * @param ways those of publications that leave their event loop
+ * @param shardDelivery those of publications that leave their event loop
  * @param messages what connections publish goes through it
  */
 record Core(
@@ -53,16 +53,16 @@ record Core(
         StoredBefore stored,
         TimeOfDay time,
         Readiness readiness,
-        Ground ground,
+        Deployment deployment,
         ShardLoops shardLoops,
         IoLoops ioLoops,
-        IoLanes lanes,
+        EventLoopDeliveries lanes,
         Bans bans,
         ClientAccess access,
         TopicTrie trie,
         Shards shards,
         ShardMetrics shardMetrics,
-        Ways ways,
+        ShardDelivery shardDelivery,
         Router router,
         MessageRouter messages) {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
@@ -94,8 +94,9 @@ record Core(
                 parts.add("shard loops", new ShardLoops(Math.min(cores, shardCount)));
         int eventLoops = config.node().eventLoops() == 0 ? cores : config.node().eventLoops();
         Readiness readiness = new Readiness();
-        Ground ground =
-                parts.add("ground", ground(config, store, eventLoops, time, readiness, refusals));
+        Deployment deployment =
+                parts.add(
+                        "ground", deployment(config, store, eventLoops, time, readiness, refusals));
         LOG.info("{}", Durability.promise(config.storage().fsync()));
         parts.add("shards", shardLoops::settle);
 
@@ -104,9 +105,10 @@ record Core(
         LOG.info("{} event loops by {}", eventLoops, ioLoops.transport());
         ClientAccess access =
                 parts.add("client access", ClientAccess.open(config, ioLoops.group(), bans));
-        IoLanes lanes = IoLanes.of(ioLoops.group(), config.memory().scaled(LANE_BYTES_MAX));
-        TopicTrie trie = ground.trie();
-        AtomicReference<Publisher> publisher = new AtomicReference<>();
+        EventLoopDeliveries lanes =
+                EventLoopDeliveries.of(ioLoops.group(), config.memory().scaled(LANE_BYTES_MAX));
+        TopicTrie trie = deployment.trie();
+        AtomicReference<ShardRouter> publisher = new AtomicReference<>();
         ShardMetrics shardMetrics = new ShardMetrics();
         AtomicReference<Shards> all = new AtomicReference<>();
         Shards shards =
@@ -114,22 +116,23 @@ record Core(
                         shardCount,
                         shardLoops.all(),
                         lanes.lanes().size(),
-                        ground.log(),
-                        ground::view,
+                        deployment.log(),
+                        deployment::view,
                         trie,
-                        ground.announcements(),
+                        deployment.routeAnnouncer(),
                         publisher::get,
-                        ground.retained(all::get),
+                        deployment.retained(all::get),
                         access.rights(),
                         time,
-                        Limits.shards(config, ground.reattachMillis()),
+                        Limits.shards(config, deployment.reattachMillis()),
                         shardMetrics);
         all.set(shards);
-        List<? extends Lane> eventLoopLanes = ground.lanes(lanes.lanes());
-        Ways ways = ground.ways(shards, eventLoopLanes, publisher::get);
-        Router router = new Router(trie, eventLoopLanes, ways);
-        publisher.set(ground.publisher(router));
-        ground.open(shards);
+        List<? extends DeliveryLoop> eventLoopLanes = deployment.lanes(lanes.lanes());
+        ShardDelivery shardDelivery =
+                deployment.shardDelivery(shards, eventLoopLanes, publisher::get);
+        Router router = new Router(trie, eventLoopLanes, shardDelivery);
+        publisher.set(deployment.shardRouter(router));
+        deployment.open(shards);
         StoredBefore stored = StoredBefore.of(store, !config.cluster().enabled(), shardMetrics);
         tell(stored, config.node().dataDir());
         parts.add(
@@ -145,7 +148,7 @@ record Core(
                 stored,
                 time,
                 readiness,
-                ground,
+                deployment,
                 shardLoops,
                 ioLoops,
                 lanes,
@@ -154,9 +157,9 @@ record Core(
                 trie,
                 shards,
                 shardMetrics,
-                ways,
+                shardDelivery,
                 router,
-                ground.messages(router));
+                deployment.messages(router));
     }
 
     /**
@@ -171,14 +174,14 @@ record Core(
                 lanes,
                 trie,
                 messages,
-                ground.sessions(shards),
-                ground.routes(),
-                List.of(new RightfulRetained(ground.retainedOr(shards), access.rights()), sys),
+                deployment.sessions(shards),
+                deployment.routes(),
+                List.of(new RightfulRetained(deployment.retainedOr(shards), access.rights()), sys),
                 access.access(),
                 time);
     }
 
-    private static Ground ground(
+    private static Deployment deployment(
             CarillonConfig config,
             Store store,
             int eventLoops,
@@ -188,13 +191,13 @@ record Core(
             throws StartException {
         LocalLogSettings settings = Limits.log(config.storage().fsync());
         if (!config.cluster().enabled()) {
-            Alone.requireOwnData(store, config.node().dataDir());
+            Standalone.requireOwnData(store, config.node().dataDir());
             Backups.adopt(config.node().dataDir());
-            return new Alone(config.node().name(), store, settings);
+            return new Standalone(config.node().name(), store, settings);
         }
         tell(readiness, "this node has not joined its cluster yet");
         try {
-            return new InCluster(
+            return new Clustered(
                     ClusterNode.open(
                             config,
                             store,

@@ -7,7 +7,7 @@ import io.carillon.metrics.DurationTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
 import io.carillon.net.ConnectionFactory;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.net.lane.NetCount;
 import io.carillon.net.listen.ListenCounts;
 import io.carillon.shard.ShardMetrics;
@@ -52,7 +52,7 @@ final class Counters {
     /** The sources of those who count. */
     static BrokerMetrics.Builder of(
             Core core, ConnectionFactory connections, ListenCounts listening) {
-        IoLanes lanes = core.lanes();
+        EventLoopDeliveries lanes = core.lanes();
         ShardMetrics shards = core.shardMetrics();
         BrokerMetrics.Builder metrics = BrokerMetrics.builder();
         NET.forEach((metric, count) -> metrics.read(metric, () -> lanes.count(count)));
@@ -60,8 +60,8 @@ final class Counters {
         buffers(metrics);
         listening(metrics, listening);
         shards(metrics, shards);
-        log(metrics, core.ground());
-        core.ground().count(metrics);
+        log(metrics, core.deployment());
+        core.deployment().count(metrics);
         LongSupplier clients =
                 () -> lanes.count(NetCount.CONNECTS_ACCEPTED) - lanes.count(NetCount.CLIENTS_GONE);
         return metrics.read(Metric.CONNECTIONS, connections::openConnections)
@@ -93,7 +93,7 @@ final class Counters {
 
     /** The numbers of which there are several, and how long things take. */
     static List<Table> tables(
-            IoLanes lanes,
+            EventLoopDeliveries lanes,
             ShardMetrics shards,
             Supplier<LogStats> log,
             Supplier<Map<String, List<Durations>>> loopDelays) {
@@ -181,7 +181,7 @@ final class Counters {
                 .read(Metric.RETAINED_BYTES, shards.retainedBytes::get);
     }
 
-    private static void log(BrokerMetrics.Builder metrics, Ground log) {
+    private static void log(BrokerMetrics.Builder metrics, Deployment log) {
         metrics.read(Metric.LOG_COMMITTED, () -> log.logStats().committedRecords())
                 .read(Metric.LOG_SYNCS, () -> log.logStats().syncs().read().count())
                 .read(Metric.LOG_UNCOMMITTED_BYTES, () -> log.logStats().uncommittedBytes());

@@ -1,7 +1,7 @@
 package io.carillon.node;
 
 import io.carillon.config.OverloadConfig;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +43,7 @@ final class OverloadGuard implements AutoCloseable {
     private final OverloadConfig limits;
     private final LongSupplier loopDelayNanos;
     private final IntSupplier heapPercent;
-    private final IoLanes lanes;
+    private final EventLoopDeliveries lanes;
     private int strained;
     private int calm;
     private volatile Relief relief = Relief.NONE;
@@ -53,7 +53,7 @@ final class OverloadGuard implements AutoCloseable {
             OverloadConfig limits,
             LongSupplier loopDelayNanos,
             IntSupplier heapPercent,
-            IoLanes lanes) {
+            EventLoopDeliveries lanes) {
         this.limits = limits;
         this.loopDelayNanos = loopDelayNanos;
         this.heapPercent = heapPercent;

@@ -2,7 +2,7 @@ package io.carillon.node;
 
 import io.carillon.address.AddressGroups;
 import io.carillon.auth.AssignedUsers;
-import io.carillon.auth.Exclusions;
+import io.carillon.auth.BanCheck;
 import io.carillon.config.BindAddress;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ListenerConfig;
@@ -10,7 +10,7 @@ import io.carillon.config.MqttSnConfig;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.net.listen.DatagramHandlers;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.SnGateway;
@@ -26,8 +26,8 @@ final class Sensors {
     /** Makes the gateway of each of them. */
     static DatagramHandlers gateways(
             CarillonConfig config,
-            IoLanes lanes,
-            Exclusions exclusions,
+            EventLoopDeliveries lanes,
+            BanCheck banCheck,
             InstantSource clock,
             SnCounts counts) {
         return (listener, connections) ->
@@ -37,7 +37,7 @@ final class Sensors {
                         counts,
                         lanes,
                         connections,
-                        exclusions,
+                        banCheck,
                         clock);
     }
 

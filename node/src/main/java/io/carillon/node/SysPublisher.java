@@ -10,10 +10,10 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.RetainedRow;
 import io.carillon.shard.Publication;
-import io.carillon.shard.Publisher;
 import io.carillon.shard.RetainedPage;
 import io.carillon.shard.RetainedQuery;
 import io.carillon.shard.RetainedSource;
+import io.carillon.shard.ShardRouter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -32,13 +32,13 @@ final class SysPublisher implements RetainedSource {
     /** Publishes now and at each interval; closing the result ends it. */
     AutoCloseable start(
             BrokerMetrics metrics,
-            Publisher publisher,
+            ShardRouter router,
             ScheduledExecutorService timer,
             long intervalMillis) {
         SysTopics topics = new SysTopics(metrics, Version.TEXT, nowMillis());
         ScheduledFuture<?> ticks =
                 timer.scheduleAtFixedRate(
-                        () -> publish(topics, publisher), 0, intervalMillis, TimeUnit.MILLISECONDS);
+                        () -> publish(topics, router), 0, intervalMillis, TimeUnit.MILLISECONDS);
         return () -> ticks.cancel(false);
     }
 
@@ -56,14 +56,14 @@ final class SysPublisher implements RetainedSource {
         sink.accept(new RetainedPage(rows, null));
     }
 
-    private void publish(SysTopics topics, Publisher publisher) {
+    private void publish(SysTopics topics, ShardRouter router) {
         List<RetainedRow> rows =
                 topics.tick(nowMillis()).entrySet().stream()
                         .map(topic -> row(topic.getKey(), topic.getValue()))
                         .toList();
         last = rows;
         for (RetainedRow row : rows) {
-            publisher.publish(new Publication(row.message(), row.qos(), false, null), _ -> {});
+            router.publish(new Publication(row.message(), row.qos(), false, null), _ -> {});
         }
     }
 

@@ -4,7 +4,7 @@ import static io.carillon.metrics.Metric.Kind.COUNTER;
 
 import io.carillon.metrics.MeterTable;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.net.lane.PacketCounts.Kind;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** What clients send and are sent: the packets that event loops count, as they are shown. */
-record Traffic(IoLanes lanes) {
+record Traffic(EventLoopDeliveries lanes) {
     /** Packets of one type or QoS. */
     private record Flow(long received, long sent) {
         Flow plus(Flow other) {

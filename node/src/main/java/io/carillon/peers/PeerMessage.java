@@ -1,10 +1,10 @@
 package io.carillon.peers;
 
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.record.Origin;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.RetainedRow;
-import io.carillon.shard.Parcel;
 import io.carillon.shard.Publication;
+import io.carillon.shard.ShardMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public sealed interface PeerMessage
      * It crosses once, whatever it is for.
      *
      * @param receipt the number under which {@link Stored} answers, or 0 if nobody waits
-     * @param sender what the sending start of a node calls itself; see {@link Parcel.Order}
+     * @param sender what the sending start of a node calls itself; see {@link ShardMessage.Order}
      */
     record Publishing(long receipt, long sender, Publication publication, List<Part> parts)
             implements PeerMessage {
@@ -41,13 +41,13 @@ public sealed interface PeerMessage
      * @param first the first number that is not answered yet
      * @param again true if it was sent before, and may be there
      */
-    record Part(int shard, Parcel.Purpose purpose, long number, long first, boolean again) {
+    record Part(int shard, ShardMessage.Purpose purpose, long number, long first, boolean again) {
         /** In place of a shard: the transient subscribers of the node itself. */
         public static final int TRANSIENTS = -1;
 
         /** Its place among what the sender sends there, or null if it may be lost. */
-        public Parcel.@Nullable Order order(long sender) {
-            return number == 0 ? null : new Parcel.Order(sender, number, first);
+        public ShardMessage.@Nullable Order order(long sender) {
+            return number == 0 ? null : new ShardMessage.Order(sender, number, first);
         }
 
         /**
@@ -56,13 +56,13 @@ public sealed interface PeerMessage
          * other way has it: it goes along if a member of a shared subscription has left, and the
          * message is sent on to another shard, which counts what comes by its own way.
          */
-        public Parcel parcel(Publication publication, long sender) {
-            Parcel.Order order = order(sender);
-            boolean named = order == null || publication.origin() != null;
-            return new Parcel(
+        public ShardMessage shardMessage(Publication publication, long sender) {
+            ShardMessage.Order order = order(sender);
+            boolean named = order == null || publication.sequence() != null;
+            return new ShardMessage(
                     named
                             ? publication
-                            : publication.with(new Origin(source(sender), number, again)),
+                            : publication.with(new PublishSequence(source(sender), number, again)),
                     purpose,
                     order);
         }

@@ -7,10 +7,10 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.record.MessageFields;
-import io.carillon.record.Origin;
 import io.carillon.record.Principal;
-import io.carillon.shard.Parcel.Purpose;
+import io.carillon.record.PublishSequence;
 import io.carillon.shard.Publication;
+import io.carillon.shard.ShardMessage.Purpose;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,22 +30,24 @@ final class PublishingFields {
 
     static void put(FieldWriter out, Publishing publishing) {
         Publication publication = publishing.publication();
-        Origin origin = publication.origin();
+        PublishSequence sequence = publication.sequence();
         Principal principal = publication.principal();
         out.putNumber(publishing.receipt())
                 .putByte(
                         publication.qos().level()
                                 | (publication.retain() ? RETAIN : 0)
-                                | (origin == null ? 0 : ORIGIN)
+                                | (sequence == null ? 0 : ORIGIN)
                                 | (principal == null ? 0 : PRINCIPAL))
                 .putOptionalText(publication.publisherId());
         if (principal != null) {
             principal.putTo(out);
         }
-        if (origin != null) {
-            out.putNumber(origin.session()).putNumber(origin.number()).putFlag(origin.repeat());
+        if (sequence != null) {
+            out.putNumber(sequence.session())
+                    .putNumber(sequence.number())
+                    .putFlag(sequence.repeat());
         }
-        if (needsAttachment(origin, publication.retain())) {
+        if (needsAttachment(sequence, publication.retain())) {
             out.putNumber(publication.attachment());
         }
         out.putNumber(publishing.parts().size());
@@ -61,11 +63,11 @@ final class PublishingFields {
         int flags = in.getByte();
         String publisherId = in.getOptionalText();
         Principal principal = (flags & PRINCIPAL) == 0 ? null : Principal.from(in);
-        Origin origin =
+        PublishSequence sequence =
                 (flags & ORIGIN) == 0
                         ? null
-                        : new Origin(in.getNumber(), in.getNumber(), in.getFlag());
-        boolean attached = needsAttachment(origin, (flags & RETAIN) != 0);
+                        : new PublishSequence(in.getNumber(), in.getNumber(), in.getFlag());
+        boolean attached = needsAttachment(sequence, (flags & RETAIN) != 0);
         long attachment = attached ? in.getNumber() : 0;
         int partCount = in.getCount();
         long sender = partCount == 0 ? 0 : in.getNumber();
@@ -76,13 +78,13 @@ final class PublishingFields {
         return new Publishing(
                 receipt,
                 sender,
-                publication(in, flags, publisherId, attachment, origin, principal),
+                publication(in, flags, publisherId, attachment, sequence, principal),
                 parts);
     }
 
     /** What has no number, or no other one than that of its way, goes by the connection. */
-    private static boolean needsAttachment(@Nullable Origin origin, boolean retain) {
-        return retain || origin == null;
+    private static boolean needsAttachment(@Nullable PublishSequence sequence, boolean retain) {
+        return retain || sequence == null;
     }
 
     private static Publication publication(
@@ -90,7 +92,7 @@ final class PublishingFields {
             int flags,
             @Nullable String publisherId,
             long attachment,
-            @Nullable Origin origin,
+            @Nullable PublishSequence sequence,
             @Nullable Principal principal) {
         return new Publication(
                 MessageFields.get(in, null),
@@ -98,7 +100,7 @@ final class PublishingFields {
                 (flags & RETAIN) != 0,
                 publisherId,
                 attachment,
-                origin,
+                sequence,
                 principal);
     }
 

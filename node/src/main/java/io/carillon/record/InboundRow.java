@@ -8,7 +8,7 @@ import java.util.List;
  * @param number what its session calls it
  * @param picks where it goes for shared subscriptions
  */
-public record InboundRow(long number, List<Pick> picks) {
+public record InboundRow(long number, List<SelectedMember> picks) {
     public InboundRow {
         picks = List.copyOf(picks);
     }

@@ -152,9 +152,9 @@ public final class Rows {
         FieldWriter row = RowFormat.begin(10 + 32 * inbound.picks().size());
         row.putNumber(inbound.number());
         row.putNumber(inbound.picks().size());
-        for (Pick pick : inbound.picks()) {
-            row.putText(pick.sharedFilter());
-            row.putNumber(pick.place());
+        for (SelectedMember selected : inbound.picks()) {
+            row.putText(selected.sharedFilter());
+            row.putNumber(selected.place());
         }
         return row.toBytes();
     }
@@ -163,14 +163,14 @@ public final class Rows {
         FieldReader row = RowFormat.open(value);
         long number = row.getNumber();
         int count = row.getCount();
-        List<Pick> picks = new ArrayList<>(count);
+        List<SelectedMember> picks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            picks.add(new Pick(row.getText(), row.getNumber()));
+            picks.add(new SelectedMember(row.getText(), row.getNumber()));
         }
         return new InboundRow(number, picks);
     }
 
-    public static byte[] encode(OriginRow origin) {
+    public static byte[] encode(DeduplicationRow origin) {
         FieldWriter row = RowFormat.begin(32);
         row.putNumber(origin.taken().newest());
         row.putNumber(origin.atMillis());
@@ -178,11 +178,11 @@ public final class Rows {
         return row.toBytes();
     }
 
-    public static OriginRow decodeOrigin(byte[] value) {
+    public static DeduplicationRow decodeOrigin(byte[] value) {
         FieldReader row = RowFormat.open(value);
         long newest = row.getNumber();
         long atMillis = row.getNumber();
-        return new OriginRow(new TakenNumbers(newest, row.getNumber()), atMillis);
+        return new DeduplicationRow(new TakenNumbers(newest, row.getNumber()), atMillis);
     }
 
     public static byte[] encode(ShardRecord.Totals totals) {

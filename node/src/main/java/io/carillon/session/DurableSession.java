@@ -9,7 +9,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.InboundRow;
-import io.carillon.record.Pick;
+import io.carillon.record.SelectedMember;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.record.ShardRecord.SubscriptionRemoved;
@@ -167,7 +167,8 @@ public final class DurableSession {
      * @param picks where it goes for shared subscriptions if it is new
      * @return the exchange under which to route it, or null if there is nothing to route
      */
-    public Inbound.@Nullable Exchange publish(Publish packet, List<Pick> picks, Effects effects) {
+    public Inbound.@Nullable Exchange publish(
+            Publish packet, List<SelectedMember> picks, Effects effects) {
         return inbound.publish(packet, picks, effects);
     }
 

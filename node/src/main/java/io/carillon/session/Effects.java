@@ -17,7 +17,7 @@ public interface Effects {
     void done(long session, long seq);
 
     /** The client won't get a message of its queue; {@link #done} follows. */
-    void dropped(Queued queued, Drops.Cause cause);
+    void dropped(Queued queued, DropListener.Cause cause);
 
     /** The subscriber has the message of an entry (PUBREC): its identifier is still needed. */
     void released(long session, long seq);

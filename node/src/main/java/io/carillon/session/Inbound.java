@@ -6,8 +6,8 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.InboundRow;
-import io.carillon.record.Origin;
-import io.carillon.record.Pick;
+import io.carillon.record.PublishSequence;
+import io.carillon.record.SelectedMember;
 import io.carillon.record.ShardRecord.InboundCompleted;
 import io.carillon.record.ShardRecord.InboundReceived;
 import java.util.ArrayDeque;
@@ -40,33 +40,33 @@ public final class Inbound {
     /** One exchange, from PUBLISH to PUBREL. */
     public static final class Exchange {
         private final int packetId;
-        private final Origin origin;
-        private final List<Pick> picks;
+        private final PublishSequence sequence;
+        private final List<SelectedMember> picks;
         private @Nullable ReasonCode outcome;
         private boolean waiting;
         private boolean restored;
 
-        private Exchange(int packetId, Origin origin, List<Pick> picks) {
+        private Exchange(int packetId, PublishSequence sequence, List<SelectedMember> picks) {
             this.packetId = packetId;
-            this.origin = origin;
+            this.sequence = sequence;
             this.picks = picks;
         }
 
         /** What the message is called when it is routed. */
-        public Origin origin() {
-            return origin;
+        public PublishSequence sequence() {
+            return sequence;
         }
 
         /** Where it goes for shared subscriptions: as often as it is routed. */
-        public List<Pick> picks() {
+        public List<SelectedMember> picks() {
             return picks;
         }
     }
 
     /** Takes back what is stored: whether those messages were routed is not known. */
     void restore(int packetId, InboundRow row) {
-        Origin origin = new Origin(session, row.number(), true);
-        Exchange exchange = new Exchange(packetId, origin, row.picks());
+        PublishSequence sequence = new PublishSequence(session, row.number(), true);
+        Exchange exchange = new Exchange(packetId, sequence, row.picks());
         exchange.restored = true;
         restored++;
         open(exchange);
@@ -114,7 +114,7 @@ public final class Inbound {
      * @return the exchange if the message must be routed; null if it was, or is being, and PUBREC
      *     is all that is due [MQTT-4.3.3-10]
      */
-    @Nullable Exchange publish(Publish packet, List<Pick> picks, Effects effects) {
+    @Nullable Exchange publish(Publish packet, List<SelectedMember> picks, Effects effects) {
         Exchange known = exchanges.get(packet.packetId());
         if (known != null && known.waiting) {
             return null; // its first routing will answer, in its turn
@@ -122,14 +122,14 @@ public final class Inbound {
         Exchange exchange = known;
         if (exchange == null) {
             dropRestored(effects);
-            Origin origin = new Origin(session, ++lastNumber, packet.dup());
-            InboundRow row = new InboundRow(origin.number(), picks);
-            exchange = new Exchange(packet.packetId(), origin, row.picks());
+            PublishSequence sequence = new PublishSequence(session, ++lastNumber, packet.dup());
+            InboundRow row = new InboundRow(sequence.number(), picks);
+            exchange = new Exchange(packet.packetId(), sequence, row.picks());
             open(exchange);
             effects.append(new InboundReceived(session, packet.packetId(), row));
         }
         if (exchange.restored) {
-            lastAgain = Math.max(lastAgain, exchange.origin.number());
+            lastAgain = Math.max(lastAgain, exchange.sequence.number());
         }
         cameAgain(exchange);
         exchange.waiting = true;
@@ -163,7 +163,7 @@ public final class Inbound {
         for (Exchange each : List.copyOf(exchanges.values())) {
             if (each.restored) {
                 cameAgain(each);
-                if (each.origin.number() > lastAgain) {
+                if (each.sequence.number() > lastAgain) {
                     close(each.packetId);
                     effects.append(new InboundCompleted(session, each.packetId));
                 }

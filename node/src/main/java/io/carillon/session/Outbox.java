@@ -278,7 +278,7 @@ public final class Outbox {
         boolean again = next.seq() < sentSeq;
         // What was sent is completed, expired or not [MQTT-4.3.3-7] [MQTT-4.3.3-13].
         if (!again && message.expired(nowMillis)) {
-            effects.dropped(next, Drops.Cause.EXPIRED);
+            effects.dropped(next, DropListener.Cause.EXPIRED);
             done(next.seq(), next.bytes(), effects); // [MQTT-3.3.2-5]
             return;
         }
@@ -436,7 +436,7 @@ public final class Outbox {
             oldest = found.getFirst();
         }
         droppedSeq = oldest.seq() + 1;
-        effects.dropped(oldest, Drops.Cause.QUEUE_FULL);
+        effects.dropped(oldest, DropListener.Cause.QUEUE_FULL);
         done(oldest.seq(), oldest.bytes(), effects);
         return true;
     }

@@ -1,8 +1,8 @@
 package io.carillon.session;
 
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.Pick;
 import io.carillon.record.Principal;
+import io.carillon.record.SelectedMember;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -52,10 +52,10 @@ public final class SessionBytes {
     }
 
     /** A QoS 2 message of a client that is not complete. */
-    static long ofExchange(List<Pick> picks) {
+    static long ofExchange(List<SelectedMember> picks) {
         long bytes = EXCHANGE_BYTES;
-        for (Pick pick : picks) {
-            bytes += PICK_BYTES + bytes(pick.sharedFilter());
+        for (SelectedMember selected : picks) {
+            bytes += PICK_BYTES + bytes(selected.sharedFilter());
         }
         return bytes;
     }

@@ -8,11 +8,11 @@ final class TransientQueue {
     private static final int INITIAL_CAPACITY = 4;
 
     private final QueueLimits limits;
-    private final Drops drops;
+    private final DropListener drops;
     private @Nullable ArrayDeque<Delivery> waiting;
     private long bytes;
 
-    TransientQueue(QueueLimits limits, Drops drops) {
+    TransientQueue(QueueLimits limits, DropListener drops) {
         this.limits = limits;
         this.drops = drops;
     }
@@ -28,7 +28,7 @@ final class TransientQueue {
     void add(Delivery delivery) {
         int size = delivery.message().bytes();
         if (!makeRoom(size)) {
-            drops.dropped(delivery, Drops.Cause.QUEUE_FULL);
+            drops.dropped(delivery, DropListener.Cause.QUEUE_FULL);
             return;
         }
         if (waiting == null) {
@@ -60,7 +60,7 @@ final class TransientQueue {
             if (oldest == null) {
                 return false;
             }
-            drops.dropped(oldest, Drops.Cause.QUEUE_FULL);
+            drops.dropped(oldest, DropListener.Cause.QUEUE_FULL);
         }
         return true;
     }

@@ -32,7 +32,7 @@ public final class TransientSession {
     private long subscriptionBytes;
     private final TransientQueue outbox;
     private final SendWindow window;
-    private final Drops drops;
+    private final DropListener drops;
 
     /** Packet identifiers of QoS 2 messages from the client before their PUBREL. */
     private @Nullable Set<Integer> received;
@@ -42,7 +42,7 @@ public final class TransientSession {
      *
      * @param receiveMaximum how many QoS 1 and 2 messages the client takes at a time, 1 to 65,535
      */
-    public TransientSession(int receiveMaximum, QueueLimits limits, Drops drops) {
+    public TransientSession(int receiveMaximum, QueueLimits limits, DropListener drops) {
         this.outbox = new TransientQueue(limits, drops);
         this.window = new SendWindow(Math.min(receiveMaximum, limits.inflightMax()));
         this.drops = drops;
@@ -113,7 +113,7 @@ public final class TransientSession {
             }
             if (delivery.message().expired(nowMillis)) {
                 // Its delivery has not begun: it is deleted [MQTT-3.3.2-5].
-                drops.dropped(delivery, Drops.Cause.EXPIRED);
+                drops.dropped(delivery, DropListener.Cause.EXPIRED);
                 continue;
             }
             return new Publish(
@@ -129,7 +129,7 @@ public final class TransientSession {
     }
 
     /** Ends the exchange of a message that can't be sent, as if it was done [MQTT-3.1.2-25]. */
-    public void unsendable(int packetId, Drops.Cause cause) {
+    public void unsendable(int packetId, DropListener.Cause cause) {
         InFlight sent = window.find(packetId);
         if (sent != null) {
             drops.dropped(sent.delivery(), cause);

@@ -101,7 +101,7 @@ final class Unanswered {
     }
 
     /** Tells another leader. Messages bear DUP then: some shards may have them already. */
-    void tellAgain(Exchanges.ToSession session) {
+    void tellAgain(FailoverReplay.ToSession session) {
         entries.replaceAll((_, entry) -> new Entry(entry.asked(), entry.bytes(), true));
         for (Entry entry : entries.values()) {
             switch (entry.asked()) {

@@ -22,5 +22,5 @@ public interface Watcher {
      */
     void packet(Party client, boolean received, Packet packet);
 
-    void decided(Party client, Decision decision);
+    void decided(Party client, DropRecord drop);
 }

@@ -23,7 +23,7 @@ public record AttachRequest(
         long sessionExpirySeconds,
         int receiveMaximum,
         @Nullable Will will,
-        Outlet outlet,
+        ClientChannel channel,
         long caller) {
 
     /** A request that is made once. */
@@ -34,7 +34,7 @@ public record AttachRequest(
             long sessionExpirySeconds,
             int receiveMaximum,
             @Nullable Will will,
-            Outlet outlet) {
+            ClientChannel channel) {
         this(
                 clientId,
                 principal,
@@ -42,7 +42,7 @@ public record AttachRequest(
                 sessionExpirySeconds,
                 receiveMaximum,
                 will,
-                outlet,
+                channel,
                 0);
     }
 
@@ -55,12 +55,12 @@ public record AttachRequest(
                 sessionExpirySeconds,
                 receiveMaximum,
                 null,
-                outlet,
+                channel,
                 caller);
     }
 
     /** The same request, which may be made again, from that connection by another way. */
-    public AttachRequest by(long connection, Outlet way) {
+    public AttachRequest by(long connection, ClientChannel way) {
         return new AttachRequest(
                 clientId,
                 principal,

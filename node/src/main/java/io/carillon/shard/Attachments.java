@@ -21,18 +21,18 @@ final class Attachments {
 
     private final ShardContext shard;
     private final Sessions sessions;
-    private final Pumps pumps;
-    private final Fence fence;
+    private final SendScheduler scheduler;
+    private final TakeoverBarrier barrier;
     private long lastAttachment;
 
     /** Numbers above this one were given by this leadership. */
     private long firstAttachment;
 
-    Attachments(ShardContext shard, Sessions sessions, Pumps pumps) {
+    Attachments(ShardContext shard, Sessions sessions, SendScheduler scheduler) {
         this.shard = shard;
         this.sessions = sessions;
-        this.pumps = pumps;
-        this.fence = new Fence(shard);
+        this.scheduler = scheduler;
+        this.barrier = new TakeoverBarrier(shard);
     }
 
     /**
@@ -50,11 +50,11 @@ final class Attachments {
      * [MQTT-3.1.3-2] [MQTT-3.1.4-4] [MQTT3-3.1.3-2] [MQTT3-3.1.4-3].
      */
     void attach(AttachRequest request) {
-        fence.asks(request.clientId(), request.caller());
+        barrier.asks(request.clientId(), request.caller());
         Client client = shard.clients().get(request.clientId());
         if (client != null && isAnothers(client, request.principal())) {
             shard.metrics().refused.increment();
-            request.outlet()
+            request.channel()
                     .refused(
                             ReasonCode.NOT_AUTHORIZED,
                             "the client id is in use by another user; choose another client id");
@@ -64,7 +64,7 @@ final class Attachments {
         SessionRow own = row != null && row.isOf(request.caller()) ? row : null;
         boolean ended = own != null ? !own.live() : sessions.isSpent(request.caller());
         if (ended) { // its will may be published: it does not come back
-            request.outlet().refused(ReasonCode.SERVER_UNAVAILABLE, TAKEN_FOR_BROKEN);
+            request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, TAKEN_FOR_BROKEN);
             return;
         }
         boolean resumed =
@@ -74,7 +74,7 @@ final class Attachments {
         boolean durable = resumed || request.sessionExpirySeconds() > 0;
         boolean stored = durable || replacesStored(client) || request.will() != null;
         if (stored && !shard.journal().takesMore()) {
-            request.outlet().refused(ReasonCode.SERVER_UNAVAILABLE, shard.journal().refusal());
+            request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, shard.journal().refusal());
             return;
         }
         if (durable && (client == null || client.session == null) && isOneTooMany(request)) {
@@ -106,7 +106,7 @@ final class Attachments {
             return false;
         }
         shard.metrics().sessionsRefused.increment();
-        request.outlet()
+        request.channel()
                 .refused(
                         ReasonCode.QUOTA_EXCEEDED,
                         "durable sessions take as much memory as they may (" + limit + ")");
@@ -181,11 +181,11 @@ final class Attachments {
     /** After a change of leaders the connection may not have announced itself yet. */
     private static boolean isLive(Client client) {
         SessionRow row = client.row();
-        return client.outlet != null || row != null && row.live();
+        return client.channel != null || row != null && row.live();
     }
 
     private void end(Client client, boolean resumed, ReasonCode reason, String cause) {
-        Outlet old = client.outlet;
+        ClientChannel old = client.channel;
         SessionRow row = client.row();
         if (isLive(client)) {
             // The old connection ends without DISCONNECT; a delayed will waits for a session that
@@ -195,11 +195,11 @@ final class Attachments {
             disconnect(client);
             if (old != null) {
                 if (client.answered) {
-                    fence.closing(client.id, client.attachment);
+                    barrier.closing(client.id, client.attachment);
                 }
                 old.close(reason, cause);
             } else if (row != null) {
-                fence.unannounced(client.id, row.attachment(), row.caller());
+                barrier.unannounced(client.id, row.attachment(), row.caller());
             }
             if (willDue) {
                 sessions.replaced(client);
@@ -213,7 +213,7 @@ final class Attachments {
     private void begin(AttachRequest request, boolean present, boolean durable, boolean stored) {
         Client client = shard.clients().computeIfAbsent(request.clientId(), Client::new);
         client.attachment = ++lastAttachment;
-        client.outlet = request.outlet();
+        client.channel = request.channel();
         sessions.own(client, request.principal());
         client.answered = false;
         if (durable) {
@@ -235,14 +235,14 @@ final class Attachments {
 
     /** One connection at a time is told anything [MQTT-3.1.4-3] [MQTT3-3.1.4-2]. */
     private void fenced(Client client, long attachment, Runnable answer) {
-        if (client.outlet != null && client.attachment == attachment) {
-            fence.whenEnded(client.id, answer);
+        if (client.channel != null && client.attachment == attachment) {
+            barrier.whenEnded(client.id, answer);
         }
     }
 
     private void answer(Client client, Attached attached, int receiveMaximum) {
-        Outlet outlet = client.outlet;
-        if (outlet == null || client.attachment != attached.attachment()) {
+        ClientChannel channel = client.channel;
+        if (channel == null || client.attachment != attached.attachment()) {
             return;
         }
         DurableSession session = client.session;
@@ -251,12 +251,12 @@ final class Attachments {
                 session.attach(receiveMaximum);
             } catch (StorageException e) {
                 disconnect(client);
-                outlet.refused(ReasonCode.SERVER_UNAVAILABLE, String.valueOf(e.getMessage()));
+                channel.refused(ReasonCode.SERVER_UNAVAILABLE, String.valueOf(e.getMessage()));
                 return;
             }
         }
         client.answered = true;
-        outlet.attached(attached);
+        channel.attached(attached);
         if (shard.journal().isPaused()) {
             sendAway(client, shard.journal().refusal());
         } else {
@@ -269,18 +269,18 @@ final class Attachments {
         if (client.session != null && subscriber != null) {
             online(subscriber, true);
             shard.metrics().sessionsOnline.incrementAndGet();
-            pumps.wake(client);
+            scheduler.wake(client);
         }
     }
 
     private void refuse(Client client, long attachment) {
-        Outlet outlet = client.outlet;
-        if (outlet != null && client.attachment == attachment) {
+        ClientChannel channel = client.channel;
+        if (channel != null && client.attachment == attachment) {
             disconnect(client);
             if (client.session == null) {
                 shard.clients().remove(client.id);
             }
-            outlet.refused(
+            channel.refused(
                     shard.journal().failure() == ReasonCode.USE_ANOTHER_SERVER
                             ? ReasonCode.USE_ANOTHER_SERVER
                             : ReasonCode.SERVER_UNAVAILABLE,
@@ -300,8 +300,8 @@ final class Attachments {
         boolean sameKind = (row != null && row.durable()) == request.durable();
         if (!current || !sameKind) {
             boolean replaced = known != null && known.attachment > request.attachment();
-            fence.closing(request.clientId(), request.attachment());
-            request.outlet()
+            barrier.closing(request.clientId(), request.attachment());
+            request.channel()
                     .close(
                             replaced ? ReasonCode.SESSION_TAKEN_OVER : ReasonCode.UNSPECIFIED_ERROR,
                             replaced ? TAKEN_OVER : TAKEN_FOR_BROKEN);
@@ -310,13 +310,13 @@ final class Attachments {
         Client client = shard.clients().computeIfAbsent(request.clientId(), Client::new);
         if (client.attachment == request.attachment()) {
             announcedAnew(client);
-        } else if (client.outlet != null) {
-            client.outlet.close(ReasonCode.SESSION_TAKEN_OVER, TAKEN_OVER);
+        } else if (client.channel != null) {
+            client.channel.close(ReasonCode.SESSION_TAKEN_OVER, TAKEN_OVER);
             disconnect(client);
         }
         lastAttachment = Math.max(lastAttachment, request.attachment());
         client.attachment = request.attachment();
-        client.outlet = request.outlet();
+        client.channel = request.channel();
         client.principal = request.principal();
         client.answered = true;
         DurableSession session = client.session;
@@ -333,9 +333,9 @@ final class Attachments {
      * @param sessionExpirySeconds what DISCONNECT set, or -1
      */
     void detach(String clientId, long attachment, boolean dropWill, long sessionExpirySeconds) {
-        fence.ended(clientId, attachment);
+        barrier.ended(clientId, attachment);
         Client client = shard.clients().get(clientId);
-        if (client == null || client.outlet == null || client.attachment != attachment) {
+        if (client == null || client.channel == null || client.attachment != attachment) {
             sessions.replacedEnded(attachment, dropWill);
             return;
         }
@@ -345,17 +345,17 @@ final class Attachments {
 
     /** Whether all nodes have announced their connections. */
     void roll(boolean answered) {
-        fence.roll(answered);
+        barrier.roll(answered);
     }
 
     /** Called about once a second. */
     void tick() {
-        fence.tick();
+        barrier.tick();
     }
 
     /** The connection has another way to this shard: nothing goes by the former one any more. */
     private void announcedAnew(Client client) {
-        Outlet former = client.outlet;
+        ClientChannel former = client.channel;
         disconnect(client);
         if (former != null) {
             former.refused(
@@ -364,7 +364,7 @@ final class Attachments {
     }
 
     private void disconnect(Client client) {
-        client.outlet = null;
+        client.channel = null;
         DurableSubscriber subscriber = client.subscriber;
         if (subscriber != null && subscriber.online()) {
             online(subscriber, false);
@@ -391,10 +391,10 @@ final class Attachments {
     }
 
     private void sendAway(Client client, String reason) {
-        Outlet outlet = client.outlet;
-        if (outlet != null) {
+        ClientChannel channel = client.channel;
+        if (channel != null) {
             disconnect(client);
-            outlet.refused(ReasonCode.USE_ANOTHER_SERVER, reason);
+            channel.refused(ReasonCode.USE_ANOTHER_SERVER, reason);
         }
     }
 
@@ -404,10 +404,10 @@ final class Attachments {
      */
     void stop(String reason) {
         for (Client client : List.copyOf(shard.clients().values())) {
-            Outlet outlet = client.outlet;
-            if (client.session != null && outlet != null) {
+            ClientChannel channel = client.channel;
+            if (client.session != null && channel != null) {
                 disconnect(client);
-                outlet.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, reason);
+                channel.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, reason);
             }
         }
     }

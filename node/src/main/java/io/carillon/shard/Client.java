@@ -4,8 +4,8 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
-import io.carillon.session.Decision;
-import io.carillon.session.Decisions;
+import io.carillon.session.DropHistory;
+import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.SessionBytes;
 import io.carillon.session.Watcher;
@@ -38,11 +38,11 @@ final class Client implements Watcher.Party {
 
     // For the attachment.
     long attachment;
-    @Nullable Outlet outlet;
+    @Nullable ClientChannel channel;
     Principal principal = Principal.ANONYMOUS;
     boolean answered;
 
-    private @Nullable Decisions decisions;
+    private @Nullable DropHistory dropHistory;
 
     Client(String id) {
         this.id = id;
@@ -65,18 +65,18 @@ final class Client implements Watcher.Party {
     }
 
     /** It does not get a message. */
-    Decision decided(Topic topic, QoS qos, Decision.Reason reason, long nowMillis) {
-        Decisions ring = decisions;
+    DropRecord decided(Topic topic, QoS qos, DropRecord.Reason reason, long nowMillis) {
+        DropHistory ring = dropHistory;
         if (ring == null) {
-            ring = new Decisions();
-            decisions = ring;
+            ring = new DropHistory();
+            dropHistory = ring;
         }
         return ring.add(topic.name(), qos, reason, nowMillis);
     }
 
     /** True once there was such a message. */
     boolean hasDecisions() {
-        return decisions != null;
+        return dropHistory != null;
     }
 
     /** What its session takes, as {@link SessionBytes} reckons; 0 if it has none. */
@@ -89,17 +89,17 @@ final class Client implements Watcher.Party {
     }
 
     /** The last of these, newest first. */
-    List<Decision> decisions() {
-        return Decisions.newestFirst(decisions);
+    List<DropRecord> decisions() {
+        return DropHistory.newestFirst(dropHistory);
     }
 
     boolean isConnected() {
-        return outlet != null;
+        return channel != null;
     }
 
     /** The connection, once it may be told anything; else null. */
-    @Nullable Outlet listening() {
-        return answered ? outlet : null;
+    @Nullable ClientChannel listening() {
+        return answered ? channel : null;
     }
 
     /** The stored row, or null if nothing is stored of this client. */

@@ -19,12 +19,12 @@ import java.util.List;
  */
 final class ClientCommands {
     private final ShardContext shard;
-    private final Pumps pumps;
+    private final SendScheduler scheduler;
     private final SubscriptionCheck check;
 
-    ClientCommands(ShardContext shard, Pumps pumps) {
+    ClientCommands(ShardContext shard, SendScheduler scheduler) {
         this.shard = shard;
-        this.pumps = pumps;
+        this.scheduler = scheduler;
         this.check = new SubscriptionCheck(shard);
     }
 
@@ -56,7 +56,7 @@ final class ClientCommands {
         effects.flush();
         Suback suback = new Suback(command.packetId(), reasons); // [MQTT-3.8.4-1]
         Subscribed subscribed = new Subscribed(client, session, suback, retained);
-        shard.announcements().await(shard.number(), () -> onLoop(subscribed::arrive));
+        shard.routeAnnouncer().await(shard.number(), () -> onLoop(subscribed::arrive));
         shard.journal().whenDurable(subscribed::arrive);
     }
 
@@ -82,9 +82,9 @@ final class ClientCommands {
             if (--awaited > 0) {
                 return;
             }
-            Outlet outlet = client.outlet;
-            if (outlet != null && client.attachment == attachment) {
-                outlet.send(List.of(suback));
+            ClientChannel channel = client.channel;
+            if (channel != null && client.attachment == attachment) {
+                channel.send(List.of(suback));
             }
             if (!retained.isEmpty()) { // also for who has left: the filter is no longer new
                 feed(client, session, retained);
@@ -114,7 +114,7 @@ final class ClientCommands {
 
     private void feed(Client client, DurableSession session, List<Subscription> subscriptions) {
         if (client.session == session) {
-            RetainedFeed.of(shard, client, session, pumps).add(subscriptions);
+            RetainedFeed.of(shard, client, session, scheduler).add(subscriptions);
         }
     }
 
@@ -128,7 +128,7 @@ final class ClientCommands {
             }
         }
         effects.flush();
-        pumps.wake(client);
+        scheduler.wake(client);
     }
 
     /** What is queued stays queued [MQTT-3.10.4-3] [MQTT3-3.10.4-3]. */
@@ -155,12 +155,13 @@ final class ClientCommands {
             Client client, DurableSession session, Publish packet, ClientEffects effects) {
         shard.journal().requireRoom();
         boolean isNew = !session.inbound().knows(packet.packetId());
-        Choice chosen = isNew ? shard.publisher().get().choose(topic(packet)) : Choice.NONE;
+        SharedSelection chosen =
+                isNew ? shard.publisher().get().choose(topic(packet)) : SharedSelection.NONE;
         Inbound.Exchange exchange = session.publish(packet, chosen.picks(), effects);
         if (exchange == null) {
             return;
         }
-        Choice choice = isNew ? chosen : Choice.again(exchange.picks());
+        SharedSelection selection = isNew ? chosen : SharedSelection.again(exchange.picks());
         Publication publication =
                 new Publication(
                         packet.message(),
@@ -168,16 +169,16 @@ final class ClientCommands {
                         packet.retain(),
                         client.id,
                         client.attachment,
-                        exchange.origin(),
+                        exchange.sequence(),
                         packet.retain() ? client.principal : null);
         Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
-        Runnable route = () -> shard.publisher().get().publish(publication, choice, receipt);
+        Runnable route = () -> shard.publisher().get().publish(publication, selection, receipt);
         if (shard.settings().isClustered()) {
             // Or the next leader might number it otherwise, or choose others.
             shard.journal().whenDurable(route);
             return;
         }
-        if (!choice.isEmpty()) {
+        if (!selection.isEmpty()) {
             shard.journal().flush(); // no crash takes the choice back, and not what came of it
         }
         route.run();

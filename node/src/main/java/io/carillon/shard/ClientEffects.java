@@ -6,8 +6,8 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Queued;
 import io.carillon.record.ShardRecord;
-import io.carillon.session.Decision;
-import io.carillon.session.Drops;
+import io.carillon.session.DropListener;
+import io.carillon.session.DropRecord;
 import io.carillon.session.Effects;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,10 +46,10 @@ final class ClientEffects implements Effects {
     }
 
     @Override
-    public void dropped(Queued queued, Drops.Cause cause) {
+    public void dropped(Queued queued, DropListener.Cause cause) {
         Message message = queued.message();
         if (message != null) {
-            shard.decided(client, message.topic(), queued.qos(), Decision.Reason.of(cause));
+            shard.decided(client, message.topic(), queued.qos(), DropRecord.Reason.of(cause));
         }
         switch (cause) {
             case EXPIRED -> metrics.droppedExpired.increment();
@@ -83,32 +83,32 @@ final class ClientEffects implements Effects {
         long attachment = client.attachment;
         journal.whenDurable(
                 () -> {
-                    Outlet outlet = client.listening();
-                    if (outlet != null && client.attachment == attachment) {
-                        outlet.send(List.of(packet));
+                    ClientChannel channel = client.listening();
+                    if (channel != null && client.attachment == attachment) {
+                        channel.send(List.of(packet));
                     }
                 });
     }
 
     @Override
     public void violation(ReasonCode reason, String cause) {
-        Outlet outlet = client.outlet;
-        if (outlet != null) {
-            outlet.close(reason, cause);
+        ClientChannel channel = client.channel;
+        if (channel != null) {
+            channel.close(reason, cause);
         }
     }
 
     @Override
     public boolean congested() {
-        Outlet outlet = client.listening();
-        return outlet == null || outlet.congested();
+        ClientChannel channel = client.listening();
+        return channel == null || channel.congested();
     }
 
     /** Hands the packets gathered so far to the connection. */
     void flush() {
-        Outlet outlet = client.listening();
-        if (!packets.isEmpty() && outlet != null) {
-            outlet.send(List.copyOf(packets));
+        ClientChannel channel = client.listening();
+        if (!packets.isEmpty() && channel != null) {
+            channel.send(List.copyOf(packets));
         }
         packets.clear();
         bytes = 0;

@@ -34,7 +34,7 @@ final class Deferred {
 
     /** True if a message has to wait now, and may: {@link #add} is to be called. */
     boolean concerns(Publication publication) {
-        return publication.origin() != null
+        return publication.sequence() != null
                 && shard.journal().isOpen()
                 && (!waiting.isEmpty() || !room.getAsBoolean())
                 && waitingBytes + bytes(publication)

@@ -27,44 +27,44 @@ final class Leadership {
     private final ShardContext context;
     private final Journal journal;
     private final Sessions sessions;
-    private final Inheritance inheritance;
-    private final RollCall rollCall;
+    private final SessionRecovery recovery;
+    private final ReattachBarrier reattachBarrier;
     private final Attachments attachments;
     private final ClientCommands commands;
-    private final Origins origins;
+    private final DeduplicationTable deduplication;
     private final Queueing queueing;
     private final Retaining retaining;
-    private final Pumps pumps;
+    private final SendScheduler scheduler;
     private final QueueRounds queueRounds;
-    private final Senders senders = new Senders();
-    private final Latecomers latecomers = new Latecomers();
+    private final SequenceCheck sequenceCheck = new SequenceCheck();
+    private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
     private final Deferred deferred;
 
     /** Begins with what is stored. */
     Leadership(ShardContext context) {
         this.context = context;
         this.journal = context.journal();
-        this.pumps = new Pumps(context);
+        this.scheduler = new SendScheduler(context);
         this.queueRounds = new QueueRounds(context);
         this.sessions = new Sessions(context);
-        this.attachments = new Attachments(context, sessions, pumps);
-        this.commands = new ClientCommands(context, pumps);
-        this.origins = new Origins(context);
-        this.queueing = new Queueing(context, pumps, origins);
-        this.retaining = new Retaining(context, origins);
+        this.attachments = new Attachments(context, sessions, scheduler);
+        this.commands = new ClientCommands(context, scheduler);
+        this.deduplication = new DeduplicationTable(context);
+        this.queueing = new Queueing(context, scheduler, deduplication);
+        this.retaining = new Retaining(context, deduplication);
         this.deferred = new Deferred(context, queueing::hasRoom);
         retaining.restore();
-        this.inheritance = new Inheritance(context, sessions);
-        inheritance.restore(new StateReader(context.number(), context.store()));
-        attachments.lead(inheritance.newestAttachment());
-        this.rollCall = new RollCall(context, this::admit, attachments::roll);
-        rollCall.call();
+        this.recovery = new SessionRecovery(context, sessions);
+        recovery.restore(new StateReader(context.number(), context.store()));
+        attachments.lead(recovery.newestAttachment());
+        this.reattachBarrier = new ReattachBarrier(context, this::admit, attachments::roll);
+        reattachBarrier.call();
     }
 
     /** Wills and expiries begin: all shards' subscriptions are in the trie by now. */
     void begin() {
         if (journal.leads()) {
-            inheritance.begin();
+            recovery.begin();
             context.after(TICK_MILLIS, this::tick);
         }
     }
@@ -73,7 +73,7 @@ final class Leadership {
     void stop(String reason) {
         journal.stop();
         deferred.run();
-        rollCall.end(ReasonCode.SERVER_UNAVAILABLE, reason);
+        reattachBarrier.end(ReasonCode.SERVER_UNAVAILABLE, reason);
         attachments.stop(reason);
     }
 
@@ -81,22 +81,22 @@ final class Leadership {
     void pause(String reason) {
         journal.pause();
         deferred.run();
-        rollCall.end(ReasonCode.USE_ANOTHER_SERVER, reason);
+        reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
     }
 
     /** It does not: connections come back. */
     void resume() {
         journal.resume();
-        rollCall.call();
-        inheritance.awaitAnnouncements();
+        reattachBarrier.call();
+        recovery.awaitAnnouncements();
     }
 
     /** Another node leads from here on: whoever waits, or is connected, is sent there. */
     void end(String reason) {
         journal.lose();
         deferred.run();
-        rollCall.end(ReasonCode.USE_ANOTHER_SERVER, reason);
+        reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
     }
 
@@ -109,7 +109,7 @@ final class Leadership {
 
     /** The operators' side. */
     Supervision supervision() {
-        return new Supervision(context, attachments, pumps, queueing);
+        return new Supervision(context, attachments, scheduler, queueing);
     }
 
     void committed(int count) {
@@ -127,7 +127,7 @@ final class Leadership {
         if (journal.takesMore()) {
             sessions.tick();
             retaining.tick();
-            origins.tick();
+            deduplication.tick();
         }
     }
 
@@ -135,19 +135,19 @@ final class Leadership {
 
     void attach(AttachRequest request) {
         if (journal.isPaused()) {
-            request.outlet().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
-        } else if (rollCall.isOver()
-                || attachments.isKnown(request) && !rollCall.holds(request.clientId())) {
+            request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
+        } else if (reattachBarrier.isOver()
+                || attachments.isKnown(request) && !reattachBarrier.holds(request.clientId())) {
             admit(request);
         } else {
-            rollCall.hold(request);
+            reattachBarrier.hold(request);
         }
     }
 
     /** Runs the task once it is decided which of the connections that were announced are in. */
     void confirm(Runnable then) {
         if (journal.leads() && !journal.isPaused()) {
-            rollCall.whenOver(then);
+            reattachBarrier.whenOver(then);
         }
     }
 
@@ -158,20 +158,20 @@ final class Leadership {
             logUnexpected(e);
             ReasonCode reason =
                     isLost() ? ReasonCode.USE_ANOTHER_SERVER : ReasonCode.SERVER_UNAVAILABLE;
-            request.outlet().refused(reason, message(e));
+            request.channel().refused(reason, message(e));
         }
     }
 
     void reattach(ReattachRequest request) {
         if (journal.isPaused()) {
-            request.outlet().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
+            request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
             return;
         }
         try {
             attachments.reattach(request);
         } catch (RuntimeException e) {
             logUnexpected(e);
-            request.outlet().close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
+            request.channel().close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
         }
     }
 
@@ -212,7 +212,7 @@ final class Leadership {
     }
 
     void drained(String clientId, long attachment) {
-        withSession(clientId, attachment, (client, session) -> pumps.wake(client));
+        withSession(clientId, attachment, (client, session) -> scheduler.wake(client));
     }
 
     /** Runs for a live attachment only: frames of an older one are dropped. */
@@ -222,8 +222,8 @@ final class Leadership {
         if (client == null || client.attachment != attachment || client.session == null) {
             return;
         }
-        Outlet outlet = client.outlet;
-        if (outlet == null) {
+        ClientChannel channel = client.channel;
+        if (channel == null) {
             return;
         }
         try {
@@ -231,7 +231,7 @@ final class Leadership {
         } catch (RuntimeException e) {
             logUnexpected(e);
             if (!(e instanceof ShardStopped && isLost())) {
-                outlet.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
+                channel.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
             }
         }
     }
@@ -256,38 +256,38 @@ final class Leadership {
             queueing.handOut(publication, targets, receipt);
         } catch (RuntimeException e) {
             logUnexpected(e);
-            origins.forget();
+            deduplication.forget();
             fail(receipt);
         }
     }
 
     /** Takes what comes by the cluster's ways, or sends it back if something before is missing. */
-    void take(Parcel parcel, @Nullable Receipt receipt) {
-        Parcel.Order order = parcel.order();
+    void take(ShardMessage shardMessage, @Nullable Receipt receipt) {
+        ShardMessage.Order order = shardMessage.order();
         if (order == null || receipt == null) {
-            taken(parcel, receipt);
+            taken(shardMessage, receipt);
             return;
         }
-        switch (senders.take(order)) {
+        switch (sequenceCheck.take(order)) {
             // What comes again is known by its number, unless it was sent back.
-            case NEXT, TAKEN -> taken(parcel, senders.watched(order, receipt));
+            case NEXT, TAKEN -> taken(shardMessage, sequenceCheck.watched(order, receipt));
             case BEHIND_A_GAP -> receipt.done(ReasonCode.USE_ANOTHER_SERVER);
         }
     }
 
     /** To whoever matches now: while the shard is led here all its sessions are in the trie. */
-    private void taken(Parcel parcel, @Nullable Receipt receipt) {
-        Publication publication = parcel.publication();
-        switch (parcel.purpose()) {
-            case Parcel.Purpose.Retaining _ -> retain(publication, receipt);
-            case Parcel.Purpose.Matching _ -> {
-                if (!latecomers.is(publication)) {
+    private void taken(ShardMessage shardMessage, @Nullable Receipt receipt) {
+        Publication publication = shardMessage.publication();
+        switch (shardMessage.purpose()) {
+            case ShardMessage.Purpose.Retaining _ -> retain(publication, receipt);
+            case ShardMessage.Purpose.Matching _ -> {
+                if (!stalePublishFilter.is(publication)) {
                     match(publication, receipt);
                 } else if (receipt != null) {
                     receipt.done(ReasonCode.SESSION_TAKEN_OVER);
                 }
             }
-            case Parcel.Purpose.Member(String text, long _) -> {
+            case ShardMessage.Purpose.Member(String text, long _) -> {
                 TopicFilter filter = TopicFilter.of(text);
                 Target member = context.trie().pickAt(filter, context.lane());
                 if (member != null) {
@@ -322,7 +322,7 @@ final class Leadership {
             retaining.retain(publication, receipt);
         } catch (RuntimeException e) {
             logUnexpected(e);
-            origins.forget();
+            deduplication.forget();
             fail(receipt);
         }
     }

@@ -3,8 +3,8 @@ package io.carillon.shard;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.record.Author;
-import io.carillon.record.Origin;
 import io.carillon.record.Principal;
+import io.carillon.record.PublishSequence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param retain true if it was published with the retain flag
  * @param publisherId the client id of the publisher, or null for a message of the broker's own
  * @param attachment the number of its publisher's connection, or 0 if nobody need know
- * @param origin the number that an exactly-once publisher gave it, or null
+ * @param sequence the number that an exactly-once publisher gave it, or null
  * @param principal what its publisher has proven to be, kept with a retained message; else null
  */
 public record Publication(
@@ -23,7 +23,7 @@ public record Publication(
         boolean retain,
         @Nullable String publisherId,
         long attachment,
-        @Nullable Origin origin,
+        @Nullable PublishSequence sequence,
         @Nullable Principal principal) {
 
     public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
@@ -37,8 +37,8 @@ public record Publication(
             boolean retain,
             @Nullable String publisherId,
             long attachment,
-            @Nullable Origin origin) {
-        this(message, qos, retain, publisherId, attachment, origin, null);
+            @Nullable PublishSequence sequence) {
+        this(message, qos, retain, publisherId, attachment, sequence, null);
     }
 
     /** Who will be asked for, should it be retained. */
@@ -47,7 +47,7 @@ public record Publication(
     }
 
     /** The same under another number. */
-    public Publication with(@Nullable Origin other) {
+    public Publication with(@Nullable PublishSequence other) {
         return new Publication(message, qos, retain, publisherId, attachment, other, principal);
     }
 }

@@ -4,9 +4,9 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.Origin;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.Queued;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
@@ -18,18 +18,18 @@ import org.jspecify.annotations.Nullable;
 /** Puts publications into the queues of durable sessions: one record for all of a turn. */
 final class Queueing {
     private final ShardContext shard;
-    private final Pumps pumps;
-    private final Origins origins;
+    private final SendScheduler scheduler;
+    private final DeduplicationTable deduplication;
 
     /** What waits for the newest record, if anything that was queued does. */
     private Waiting waiting = new Waiting(-1);
 
     private int publicationsWaiting;
 
-    Queueing(ShardContext shard, Pumps pumps, Origins origins) {
+    Queueing(ShardContext shard, SendScheduler scheduler, DeduplicationTable deduplication) {
         this.shard = shard;
-        this.pumps = pumps;
-        this.origins = origins;
+        this.scheduler = scheduler;
+        this.deduplication = deduplication;
     }
 
     /** A receiver with the place of its message. */
@@ -52,13 +52,13 @@ final class Queueing {
             publicationsWaiting -= told.size();
             for (Placed each : placed) {
                 each.session().outbox().committed(each.seq());
-                pumps.wake(each.client());
+                scheduler.wake(each.client());
             }
             told.forEach(each -> done(each.receipt(), each.outcome()));
         }
 
         void failed() {
-            origins.forget();
+            deduplication.forget();
             publicationsWaiting -= told.size();
             told.forEach(each -> done(each.receipt(), shard.journal().failure()));
         }
@@ -79,14 +79,14 @@ final class Queueing {
             handOn(publication, filter, member.subscriber().clientId(), receipt);
             return;
         }
-        Origin origin = publication.origin();
+        PublishSequence sequence = publication.sequence();
         if (!hasRoom()) {
             shard.metrics().refused.increment();
             refused(publication, targets);
             done(receipt, shard.journal().failure());
             return;
         }
-        boolean atOnce = origin != null && shard.settings().queue().dropOldest();
+        boolean atOnce = sequence != null && shard.settings().queue().dropOldest();
         shard.queues().begin(publication.message(), targets.size() > 1, atOnce);
         List<Placed> placed = new ArrayList<>(targets.size());
         boolean full = false;
@@ -105,8 +105,8 @@ final class Queueing {
             tell(receipt, outcome);
             return;
         }
-        if (origin != null) {
-            shard.queues().add(origins.takes(origin, sharedFilter(member)));
+        if (sequence != null) {
+            shard.queues().add(deduplication.takes(sequence, sharedFilter(member)));
         }
         shard.metrics().queued.add(placed.size());
         await(placed, new Told(receipt, outcome));
@@ -115,8 +115,8 @@ final class Queueing {
     /** True if it is here by that way, or was and its receiver has it: then the receipt is told. */
     boolean isKnown(
             Publication publication, @Nullable String sharedFilter, @Nullable Receipt receipt) {
-        Origin origin = publication.origin();
-        if (origin == null || !origins.isKnown(origin, sharedFilter)) {
+        PublishSequence sequence = publication.sequence();
+        if (sequence == null || !deduplication.isKnown(sequence, sharedFilter)) {
             return false;
         }
         shard.metrics().duplicates.increment();
@@ -181,7 +181,7 @@ final class Queueing {
                     seen(publication, client);
                 } else {
                     shard.metrics().droppedOffline.increment();
-                    drop(client, publication, qos, Decision.Reason.SLOW_READER);
+                    drop(client, publication, qos, DropRecord.Reason.SLOW_READER);
                     missed(publication, client, session);
                 }
                 return true;
@@ -189,7 +189,7 @@ final class Queueing {
             // QoS 1 and 2 wait for a client that is not there [MQTT3-3.1.2-5].
             if (!subscriber.online() && !shard.settings().qos0WhileOffline()) {
                 shard.metrics().droppedOffline.increment();
-                drop(client, publication, qos, Decision.Reason.OFFLINE);
+                drop(client, publication, qos, DropRecord.Reason.OFFLINE);
                 return true;
             }
         }
@@ -205,7 +205,7 @@ final class Queueing {
                                 effects);
         if (queued == null) {
             shard.metrics().queueFull.increment();
-            drop(client, publication, qos, Decision.Reason.QUEUE_FULL);
+            drop(client, publication, qos, DropRecord.Reason.QUEUE_FULL);
             missed(publication, client, session);
             return false;
         }
@@ -215,7 +215,7 @@ final class Queueing {
         return true;
     }
 
-    private void drop(Client client, Publication publication, QoS qos, Decision.Reason reason) {
+    private void drop(Client client, Publication publication, QoS qos, DropRecord.Reason reason) {
         shard.decided(client, publication.message().topic(), qos, reason);
     }
 
@@ -224,7 +224,7 @@ final class Queueing {
                 target -> {
                     if (target.subscriber() instanceof DurableSubscriber subscriber) {
                         QoS qos = publication.qos().min(target.qos());
-                        drop(subscriber.client(), publication, qos, Decision.Reason.NOT_STORED);
+                        drop(subscriber.client(), publication, qos, DropRecord.Reason.NOT_STORED);
                     }
                 });
     }
@@ -238,7 +238,8 @@ final class Queueing {
 
     private void missed(Publication publication, Client client, DurableSession session) {
         if (publication.retain() && client.isConnected()) {
-            RetainedFeed.of(shard, client, session, pumps).missed(publication.message().topic());
+            RetainedFeed.of(shard, client, session, scheduler)
+                    .missed(publication.message().topic());
         }
     }
 
@@ -311,12 +312,12 @@ final class Queueing {
             TopicFilter sharedFilter,
             ReasonCode outcome,
             @Nullable Receipt receipt) {
-        Origin origin = publication.origin();
-        if (origin == null || outcome.isError() || !shard.journal().isOpen()) {
+        PublishSequence sequence = publication.sequence();
+        if (sequence == null || outcome.isError() || !shard.journal().isOpen()) {
             done(receipt, outcome);
             return;
         }
-        shard.queues().add(origins.takes(origin, sharedFilter.text()));
+        shard.queues().add(deduplication.takes(sequence, sharedFilter.text()));
         Runnable told = () -> done(receipt, outcome);
         shard.journal().whenDurable(told, told);
     }

@@ -19,4 +19,4 @@ public record ReattachRequest(
         boolean durable,
         boolean stored,
         int receiveMaximum,
-        Outlet outlet) {}
+        ClientChannel channel) {}

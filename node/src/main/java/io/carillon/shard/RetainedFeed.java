@@ -32,7 +32,7 @@ final class RetainedFeed {
     private final ShardContext shard;
     private final Client client;
     private final DurableSession session;
-    private final Pumps pumps;
+    private final SendScheduler scheduler;
     private final ArrayDeque<Subscription> subscriptions = new ArrayDeque<>();
     private final Set<Topic> seen = new HashSet<>(0);
     private final MissedTopics missed = new MissedTopics();
@@ -46,18 +46,20 @@ final class RetainedFeed {
     /** Whether more was queued than is remembered: nothing counts that was read before. */
     private boolean outdated;
 
-    private RetainedFeed(ShardContext shard, Client client, DurableSession session, Pumps pumps) {
+    private RetainedFeed(
+            ShardContext shard, Client client, DurableSession session, SendScheduler scheduler) {
         this.shard = shard;
         this.client = client;
         this.session = session;
-        this.pumps = pumps;
+        this.scheduler = scheduler;
     }
 
     /** The one of a client, which ends when it has brought everything. */
-    static RetainedFeed of(ShardContext shard, Client client, DurableSession session, Pumps pumps) {
+    static RetainedFeed of(
+            ShardContext shard, Client client, DurableSession session, SendScheduler scheduler) {
         RetainedFeed feed = client.feed;
         if (feed == null) {
-            feed = new RetainedFeed(shard, client, session, pumps);
+            feed = new RetainedFeed(shard, client, session, scheduler);
             client.feed = feed;
         }
         return feed;
@@ -122,7 +124,7 @@ final class RetainedFeed {
         }
         if (outdated) { // what was queued is read only once it is retained
             outdated = false;
-            shard.announcements().await(shard.number(), () -> shard.later(this::retry));
+            shard.routeAnnouncer().await(shard.number(), () -> shard.later(this::retry));
             return;
         }
         TopicFilter filter = missedTopic == null ? subscription.filter() : missedTopic;
@@ -132,9 +134,9 @@ final class RetainedFeed {
 
     /** What was missed is not to wait in the queue instead, as more would behind it. */
     private boolean hasRoom() {
-        Outlet outlet = client.outlet;
+        ClientChannel channel = client.channel;
         return session.outbox().hasRoom()
-                && (missedTopic == null || outlet != null && !outlet.congested());
+                && (missedTopic == null || channel != null && !channel.congested());
     }
 
     /** The first one that the client has not taken back [MQTT-3.10.4-2] [MQTT3-3.10.4-2]. */
@@ -242,7 +244,7 @@ final class RetainedFeed {
                 .whenDurable(
                         () -> {
                             session.outbox().committed(queued.seq());
-                            pumps.wake(client);
+                            scheduler.wake(client);
                         });
     }
 }

@@ -17,14 +17,14 @@ final class Retaining {
     private static final int EXPIRED_PER_TICK = 1_000;
 
     private final ShardContext shard;
-    private final Origins origins;
+    private final DeduplicationTable deduplication;
 
     /** What the node's metrics have of this shard. */
     private Totals counted = Totals.NONE;
 
-    Retaining(ShardContext shard, Origins origins) {
+    Retaining(ShardContext shard, DeduplicationTable deduplication) {
         this.shard = shard;
-        this.origins = origins;
+        this.deduplication = deduplication;
     }
 
     void restore() {
@@ -47,11 +47,11 @@ final class Retaining {
             return;
         }
         ReasonCode outcome = ReasonCode.SUCCESS;
-        if (origins.isLate(publication)) {
+        if (deduplication.isLate(publication)) {
             shard.metrics().duplicates.increment();
         } else if (message.payload().length == 0) {
             // [MQTT-3.3.1-6] [MQTT-3.3.1-7] [MQTT3-3.3.1-11]
-            clear(message.topic(), origins.retained(publication));
+            clear(message.topic(), deduplication.retained(publication));
         } else if (!shard.shards().mayGrow(shard.number())) {
             shard.metrics().refused.increment();
             outcome = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
@@ -67,7 +67,7 @@ final class Retaining {
                                                     message,
                                                     publication.qos(),
                                                     publication.author()),
-                                            origins.retained(publication)));
+                                            deduplication.retained(publication)));
             count(shard.ownRetained().totals());
         }
         ReasonCode answer = outcome;
@@ -75,7 +75,7 @@ final class Retaining {
                 .whenDurable(
                         () -> done(receipt, answer),
                         () -> {
-                            origins.forget();
+                            deduplication.forget();
                             done(receipt, shard.journal().failure());
                         });
     }

@@ -8,12 +8,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The shards as connections use them: who is attached, and the durable sessions. Calls post to the
- * shard of the client id and return at once; answers come through the {@code Outlet} of the attach
- * request.
+ * shard of the client id and return at once; answers come through the {@code ClientChannel} of the
+ * attach request.
  */
 @AnyThread
 public interface SessionOwner {
-    /** Answered by {@code Outlet.attached} or {@code Outlet.refused}, unless the shard is gone. */
+    /**
+     * Answered by {@code ClientChannel.attached} or {@code ClientChannel.refused}, unless the shard
+     * is gone.
+     */
     void attach(AttachRequest request);
 
     /**
@@ -30,16 +33,18 @@ public interface SessionOwner {
     /** Other packets of a durable session, in order. */
     void packets(String clientId, long attachment, List<Packet> packets);
 
-    /** The client takes packets again after {@code Outlet.congested}. */
+    /** The client takes packets again after {@code ClientChannel.congested}. */
     void drained(String clientId, long attachment);
 
     /**
-     * The connection has heard of {@code Outlet.leaderChanged}; what it tells next is for that one.
+     * The connection has heard of {@code ClientChannel.leaderChanged}; what it tells next is for
+     * that one.
      */
     void leaderChangeSeen(String clientId, long attachment);
 
     /**
-     * True if connections outlive the leader of their session: {@code Outlet.leaderChanged} comes.
+     * True if connections outlive the leader of their session: {@code ClientChannel.leaderChanged}
+     * comes.
      */
     boolean leadersChange();
 

@@ -1,7 +1,7 @@
 package io.carillon.shard;
 
 import io.carillon.mqtt.packet.Subscription;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.QueueSize;
 import io.carillon.topic.Subscriber;
@@ -30,4 +30,4 @@ public record SessionState(
         boolean congested,
         @Nullable String obstacle,
         boolean qos0Waits,
-        List<Decision> decisions) {}
+        List<DropRecord> decisions) {}

@@ -19,8 +19,8 @@ final class Sessions {
 
     private final ShardContext shard;
     private final Wills wills;
-    private final Departures departures;
-    private final Leavings leavings;
+    private final ReplacedWills replacedWills;
+    private final SessionCleanup cleanup;
     private final Deadlines deadlines = new Deadlines();
 
     /** What the clock had skipped when sessions last followed it. */
@@ -35,8 +35,8 @@ final class Sessions {
     Sessions(ShardContext shard) {
         this.shard = shard;
         this.wills = new Wills(shard);
-        this.departures = new Departures(shard, wills);
-        this.leavings = new Leavings(shard);
+        this.replacedWills = new ReplacedWills(shard, wills);
+        this.cleanup = new SessionCleanup(shard);
         this.skippedMillis = shard.clock().skippedMillis();
     }
 
@@ -65,9 +65,9 @@ final class Sessions {
             if (due != null) {
                 wills.publish(due);
             }
-            leavings.clear(session);
+            cleanup.clear(session);
         } else if (row.replaced() && shard.settings().isClustered()) {
-            departures.await(row);
+            replacedWills.await(row);
         } else {
             wills.publish(row);
         }
@@ -347,7 +347,7 @@ final class Sessions {
             shard.journal().append(new SessionRemoved(willRow.session())); // its will was dropped
         }
         if (session != null) {
-            leavings.clear(session);
+            cleanup.clear(session);
         }
     }
 
@@ -359,7 +359,7 @@ final class Sessions {
         if (shard.settings().isClustered()) {
             SessionRow due = takeWill(client, 0);
             if (due != null) {
-                departures.await(due);
+                replacedWills.await(due);
             }
         } else {
             publishWill(client);
@@ -368,7 +368,7 @@ final class Sessions {
 
     /** A connection that is not the client's any more has ended. */
     void replacedEnded(long attachment, boolean dropWill) {
-        departures.ended(attachment, dropWill);
+        replacedWills.ended(attachment, dropWill);
     }
 
     /** True if the connection's will goes out: it has ended, and does not come back. */

@@ -60,16 +60,16 @@ final class Shard implements ShardMachine<ShardRecord> {
     }
 
     private void serve(Epoch epoch) {
-        Announcements announcements = site.announcements();
-        announcements.lead(site.number(), epoch);
+        RouteAnnouncer routeAnnouncer = site.routeAnnouncer();
+        routeAnnouncer.lead(site.number(), epoch);
         Leadership begins;
         try {
             begins = new Leadership(site.context(epoch));
         } catch (RuntimeException e) {
-            announcements.resign(site.number(), () -> {});
+            routeAnnouncer.resign(site.number(), () -> {});
             throw e;
         }
-        announcements.restored(site.number());
+        routeAnnouncer.restored(site.number());
         leadership = begins;
         if (begun) {
             begins.begin();
@@ -101,7 +101,7 @@ final class Shard implements ShardMachine<ShardRecord> {
         if (ended != null) {
             ended.end(reason);
             leaving = ended;
-            site.announcements()
+            site.routeAnnouncer()
                     .resign(site.number(), () -> site.loop().execute(() -> leave(ended)));
         }
     }
@@ -171,7 +171,7 @@ final class Shard implements ShardMachine<ShardRecord> {
 
     void attach(AttachRequest request) {
         if (leadership == null) {
-            request.outlet().refused(ReasonCode.USE_ANOTHER_SERVER, ELSEWHERE);
+            request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, ELSEWHERE);
         } else {
             leadership.attach(request);
         }
@@ -186,7 +186,7 @@ final class Shard implements ShardMachine<ShardRecord> {
 
     void reattach(ReattachRequest request) {
         if (leadership == null) {
-            request.outlet().refused(ReasonCode.USE_ANOTHER_SERVER, ELSEWHERE);
+            request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, ELSEWHERE);
         } else {
             leadership.reattach(request);
         }
@@ -234,9 +234,9 @@ final class Shard implements ShardMachine<ShardRecord> {
     }
 
     /** Takes what comes by the cluster's ways, if this node leads. */
-    void take(Parcel parcel, @Nullable Receipt receipt) {
+    void take(ShardMessage shardMessage, @Nullable Receipt receipt) {
         if (leadership != null) {
-            leadership.take(parcel, receipt);
+            leadership.take(shardMessage, receipt);
         } else if (receipt != null) {
             receipt.done(ReasonCode.USE_ANOTHER_SERVER);
         }

@@ -6,7 +6,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.retain.RetainedMessages;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.Watcher;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
@@ -33,8 +33,8 @@ record ShardContext(
         StoredQueues queues,
         RetainedMessages ownRetained,
         TopicTrie trie,
-        Announcements announcements,
-        Supplier<Publisher> publisher,
+        RouteAnnouncer routeAnnouncer,
+        Supplier<ShardRouter> publisher,
         Shards shards,
         RetainedSource retained,
         ShardSettings settings,
@@ -48,15 +48,15 @@ record ShardContext(
     }
 
     /** A client of this shard does not get a message. */
-    void decided(Client client, Topic topic, QoS qos, Decision.Reason reason) {
+    void decided(Client client, Topic topic, QoS qos, DropRecord.Reason reason) {
         boolean isFirst = !client.hasDecisions();
-        Decision decision = client.decided(topic, qos, reason, now());
+        DropRecord drop = client.decided(topic, qos, reason, now());
         if (isFirst) {
             shards.sessionQuota().count(client);
         }
         Watcher watcher = shards.watcher();
         if (watcher != null) {
-            watcher.decided(client, decision);
+            watcher.decided(client, drop);
         }
     }
 

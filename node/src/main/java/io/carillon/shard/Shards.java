@@ -56,7 +56,7 @@ public final class Shards implements RetainedSource {
      * @param firstLane the lane of the first shard in the trie; the others follow
      * @param views what the leader of each shard reads, with what it has appended; asked for on the
      *     shard's loop once it is open
-     * @param announcements tells other nodes what is subscribed to in the trie
+     * @param routeAnnouncer tells other nodes what is subscribed to in the trie
      * @param publisher the router; asked for after {@link #begin}
      * @param retained the retained messages of all shards, wherever they are led; null if this node
      *     leads all
@@ -69,8 +69,8 @@ public final class Shards implements RetainedSource {
             ReplicatedLog<ShardRecord> log,
             IntFunction<StoreView> views,
             TopicTrie trie,
-            Announcements announcements,
-            Supplier<Publisher> publisher,
+            RouteAnnouncer routeAnnouncer,
+            Supplier<ShardRouter> publisher,
             @Nullable RetainedSource retained,
             Rights rights,
             TimeOfDay clock,
@@ -90,7 +90,7 @@ public final class Shards implements RetainedSource {
                                     log,
                                     views,
                                     trie,
-                                    announcements,
+                                    routeAnnouncer,
                                     publisher,
                                     shards,
                                     everywhere,
@@ -304,12 +304,13 @@ public final class Shards implements RetainedSource {
     /**
      * Gives a publication to one shard, in the order of the calls of one thread.
      *
-     * @param receipt told when it is stored, or {@link ReasonCode#USE_ANOTHER_SERVER} if it is not
-     *     taken here and now; null if nobody waits
+     * @param receipt told when it is stored, or {@link
+     *     io.carillon.mqtt.packet.ReasonCode#USE_ANOTHER_SERVER} if it is not taken here and now;
+     *     null if nobody waits
      */
-    public void give(int number, Parcel parcel, @Nullable Receipt receipt) {
+    public void give(int number, ShardMessage shardMessage, @Nullable Receipt receipt) {
         Shard shard = shards[number];
-        shard.loop().execute(() -> shard.take(parcel, receipt));
+        shard.loop().execute(() -> shard.take(shardMessage, receipt));
     }
 
     /** How much there is in a shard, if it is led here; nothing if not. */

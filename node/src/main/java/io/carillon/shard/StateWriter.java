@@ -2,7 +2,7 @@ package io.carillon.shard;
 
 import io.carillon.record.Chunk;
 import io.carillon.record.ChunkRows;
-import io.carillon.record.OriginRow;
+import io.carillon.record.DeduplicationRow;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.Advance;
@@ -111,7 +111,7 @@ public final class StateWriter {
             batch.put(
                     Spaces.ORIGINS,
                     Keys.origin(shard, received.session(), received.via()),
-                    Rows.encode(new OriginRow(received.taken(), heard.atMillis())));
+                    Rows.encode(new DeduplicationRow(received.taken(), heard.atMillis())));
         }
     }
 

@@ -29,13 +29,17 @@ final class Supervision {
 
     private final ShardContext shard;
     private final Attachments attachments;
-    private final Pumps pumps;
+    private final SendScheduler scheduler;
     private final Queueing queueing;
 
-    Supervision(ShardContext shard, Attachments attachments, Pumps pumps, Queueing queueing) {
+    Supervision(
+            ShardContext shard,
+            Attachments attachments,
+            SendScheduler scheduler,
+            Queueing queueing) {
         this.shard = shard;
         this.attachments = attachments;
-        this.pumps = pumps;
+        this.scheduler = scheduler;
         this.queueing = queueing;
     }
 
@@ -103,7 +107,7 @@ final class Supervision {
             return null;
         }
         Outbox outbox = session.outbox();
-        Outlet outlet = client.listening();
+        ClientChannel channel = client.listening();
         return new SessionState(
                 client.hosted(),
                 List.copyOf(session.subscriptions().values()),
@@ -111,7 +115,7 @@ final class Supervision {
                 outbox.size(),
                 outbox.isFullFor(like.bytes()),
                 outbox.isWindowFull(),
-                outlet != null && outlet.congested(),
+                channel != null && channel.congested(),
                 queueing.obstacle(),
                 shard.settings().qos0WhileOffline(),
                 client.decisions());
@@ -148,7 +152,7 @@ final class Supervision {
         shard.journal().requireRoom();
         ClientEffects effects = new ClientEffects(shard, client);
         int dropped = client.session.outbox().purge(endSeq, max, effects);
-        pumps.wake(client);
+        scheduler.wake(client);
         return dropped;
     }
 

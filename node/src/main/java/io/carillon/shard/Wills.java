@@ -3,7 +3,7 @@ package io.carillon.shard;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Author;
-import io.carillon.record.Origin;
+import io.carillon.record.PublishSequence;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
@@ -15,13 +15,13 @@ import org.slf4j.LoggerFactory;
  * a leader that is alone with that opinion publishes none. Each stands in a row of its own until it
  * is stored wherever it must be [MQTT-3.1.2-8] [MQTT-3.1.2-10] [MQTT3-3.1.2-8]: a crash in between
  * publishes it again, and nobody queues it twice. Without the will the row stays for a while; see
- * {@link Spent}.
+ * {@link EndedConnections}.
  */
 final class Wills {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     private final ShardContext shard;
-    private final Spent spent = new Spent();
+    private final EndedConnections endedConnections = new EndedConnections();
     private long ticks;
 
     Wills(ShardContext shard) {
@@ -42,29 +42,29 @@ final class Wills {
             return;
         }
         due(row);
-        Choice choice = choice(row, will);
+        SharedSelection selection = selection(row, will);
         if (shard.settings().isClustered()) {
             // Or another leader knows better.
-            shard.journal().whenDurable(() -> route(row, will, choice));
+            shard.journal().whenDurable(() -> route(row, will, selection));
             return;
         }
-        if (!choice.isEmpty()) {
+        if (!selection.isEmpty()) {
             shard.journal().flush();
         }
-        route(row, will, choice);
+        route(row, will, selection);
     }
 
     /** Who gets it of shared subscriptions: at QoS 2 nobody else, though it is published again. */
-    private Choice choice(SessionRow row, Will will) {
+    private SharedSelection selection(SessionRow row, Will will) {
         boolean isOnce = will.qos() == QoS.EXACTLY_ONCE;
         if (!isOnce || !shard.journal().isOpen() || !shard.trie().hasGroups()) {
-            return Choice.NONE;
+            return SharedSelection.NONE;
         }
         shard.journal().flush();
-        return new StoredChoice(shard).of(row.session(), 1, will.message().topic());
+        return new StoredSelection(shard).of(row.session(), 1, will.message().topic());
     }
 
-    private void route(SessionRow row, Will will, Choice choice) {
+    private void route(SessionRow row, Will will, SharedSelection selection) {
         if (!mayPublish(row, will)) {
             LOG.info(
                     "the will of client {} is not published: it may not publish to {} any more",
@@ -82,9 +82,9 @@ final class Wills {
                         will.retain(),
                         row.clientId(),
                         0,
-                        origin(row),
+                        sequence(row),
                         will.retain() ? row.principal() : null);
-        shard.publisher().get().publish(publication, choice, shard.receipt(_ -> forget(row)));
+        shard.publisher().get().publish(publication, selection, shard.receipt(_ -> forget(row)));
     }
 
     /** Access rules may have changed since CONNECT. */
@@ -103,11 +103,11 @@ final class Wills {
      * connection. One of an earlier start may have been published then; in a cluster what that
      * leader published may come last.
      */
-    private Origin origin(SessionRow row) {
+    private PublishSequence sequence(SessionRow row) {
         boolean repeat =
                 shard.settings().isClustered()
                         || row.attachment() < shard.journal().firstAttachment();
-        return new Origin(originOf(shard.number(), row.attachment()), 1, repeat);
+        return new PublishSequence(originOf(shard.number(), row.attachment()), 1, repeat);
     }
 
     /**
@@ -121,23 +121,23 @@ final class Wills {
 
     /** The connection has ended, and does not come back, whatever becomes of its will. */
     void due(SessionRow row) {
-        spent.add(row.caller());
+        endedConnections.add(row.caller());
     }
 
     /** True if the connection's will is due or out. */
     boolean isSpent(long caller) {
-        return spent.has(caller);
+        return endedConnections.has(caller);
     }
 
     /** A will that is not due: its client had said goodbye. */
     void drop(SessionRow row) {
-        spent.remove(row.caller());
+        endedConnections.remove(row.caller());
         shard.journal().append(new SessionRemoved(row.session()));
     }
 
     /** Takes back what is left of a will that went out. */
     void restore(SessionRow row) {
-        spent.keep(row.caller(), row.session(), ticks);
+        endedConnections.keep(row.caller(), row.session(), ticks);
     }
 
     /** Called about once a second. */
@@ -147,16 +147,16 @@ final class Wills {
     }
 
     private void removeOld() {
-        spent.takeOver(ticks).forEach(this::remove);
+        endedConnections.takeOver(ticks).forEach(this::remove);
     }
 
     /** The will is out. The connection's name stays, if there is one: it may be told of again. */
     private void forget(SessionRow row) {
-        if (!Spent.isNamed(row.caller())) {
+        if (!EndedConnections.isNamed(row.caller())) {
             remove(row.session());
         } else if (shard.journal().isOpen()) {
             shard.journal().append(new SessionSaved(row.withoutWill(), false));
-            spent.keep(row.caller(), row.session(), ticks);
+            endedConnections.keep(row.caller(), row.session(), ticks);
             removeOld();
         }
     }

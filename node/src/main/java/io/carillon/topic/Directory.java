@@ -60,7 +60,7 @@ public final class Directory {
         if (match == null) {
             return;
         }
-        for (LaneTargets lane : match.lanes()) {
+        for (LoopTargets lane : match.lanes()) {
             lane.targets().forEach(target -> tell(target, each));
         }
         for (SharedGroup group : match.groups()) {
@@ -70,7 +70,7 @@ public final class Directory {
 
     private static void tell(Target target, BiConsumer<Subscriber, Subscription> each) {
         Subscription subscription = target.subscription();
-        if (subscription != null && !(target.subscriber() instanceof StandIn)) {
+        if (subscription != null && !(target.subscriber() instanceof RemoteSubscribers)) {
             each.accept(target.subscriber(), subscription);
         }
     }

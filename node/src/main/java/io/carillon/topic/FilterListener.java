@@ -4,7 +4,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 
 /**
  * Hears what each party of subscribers on this node wants, so that other nodes can be told; see
- * {@link Lanes}. A filter is its text: {@code a/b} and {@code $share/g/a/b} are two.
+ * {@link DeliveryLoops}. A filter is its text: {@code a/b} and {@code $share/g/a/b} are two.
  *
  * <p>Called inside the trie's writer lock, in the order of the changes, after a match can see the
  * first subscription and after no match can see the last. Must neither block, throw nor call the

@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
  * gets it. A client that is both gets it for both. Immutable, groups' members aside.
  */
 public final class Match {
-    private static final LaneTargets[] NO_LANES = {};
+    private static final LoopTargets[] NO_LANES = {};
     private static final SharedGroup[] NO_GROUPS = {};
 
     /** Nobody. */
     public static final Match NONE = new Match(NO_LANES, NO_GROUPS);
 
-    private final LaneTargets[] lanes;
+    private final LoopTargets[] lanes;
     private final SharedGroup[] groups;
 
-    private Match(LaneTargets[] lanes, SharedGroup[] groups) {
+    private Match(LoopTargets[] lanes, SharedGroup[] groups) {
         this.lanes = lanes;
         this.groups = groups;
     }
 
     static Match of(Target target) {
-        LaneTargets lane = new LaneTargets(target.subscriber().lane(), Targets.of(target));
-        return new Match(new LaneTargets[] {lane}, NO_GROUPS);
+        LoopTargets lane = new LoopTargets(target.subscriber().lane(), Targets.of(target));
+        return new Match(new LoopTargets[] {lane}, NO_GROUPS);
     }
 
     public boolean isEmpty() {
@@ -32,7 +32,7 @@ public final class Match {
     }
 
     /** One entry per lane with targets, in no order; never to be written to. */
-    public LaneTargets[] lanes() {
+    public LoopTargets[] lanes() {
         return lanes;
     }
 
@@ -50,7 +50,7 @@ public final class Match {
     /** The number of targets in all lanes. */
     public int targetCount() {
         int count = 0;
-        for (LaneTargets lane : lanes) {
+        for (LoopTargets lane : lanes) {
             count += lane.targets().size();
         }
         return count;
@@ -63,8 +63,8 @@ public final class Match {
     }
 
     /** True if a target is of this party. */
-    boolean hasTargets(Lanes layout, int party) {
-        for (LaneTargets each : lanes) {
+    boolean hasTargets(DeliveryLoops layout, int party) {
+        for (LoopTargets each : lanes) {
             if (layout.partyOfLane(each.lane()) == party) {
                 return true;
             }
@@ -77,7 +77,7 @@ public final class Match {
         int lane = target.subscriber().lane();
         int index = indexOf(lane);
         return index < 0
-                ? new Match(added(lanes, new LaneTargets(lane, Targets.of(target))), groups)
+                ? new Match(added(lanes, new LoopTargets(lane, Targets.of(target))), groups)
                 : withLane(index, lanes[index].targets().with(target));
     }
 
@@ -118,7 +118,7 @@ public final class Match {
     /** This and that, with one merged target for a subscriber that is in both. */
     Match union(Match other) {
         Match union = this;
-        for (LaneTargets lane : other.lanes) {
+        for (LoopTargets lane : other.lanes) {
             int index = union.indexOf(lane.lane());
             union =
                     index < 0
@@ -133,8 +133,8 @@ public final class Match {
     }
 
     private Match withLane(int index, Targets targets) {
-        LaneTargets[] changed = lanes.clone();
-        changed[index] = new LaneTargets(lanes[index].lane(), targets);
+        LoopTargets[] changed = lanes.clone();
+        changed[index] = new LoopTargets(lanes[index].lane(), targets);
         return new Match(changed, groups);
     }
 

@@ -46,7 +46,7 @@ final class Node {
     }
 
     /** True if a subscription of the party that is not shared ends here. */
-    boolean hasTargets(Lanes lanes, int party) {
+    boolean hasTargets(DeliveryLoops lanes, int party) {
         Object now = content;
         if (now instanceof Target sole) {
             return lanes.partyOfLane(sole.subscriber().lane()) == party;

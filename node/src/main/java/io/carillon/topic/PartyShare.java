@@ -30,7 +30,7 @@ final class PartyShare implements Share {
     @Override
     public int weight(boolean onlyConnected) {
         // A transient session ends with its connection.
-        return onlyConnected && party != Lanes.TRANSIENTS ? connected : members.size();
+        return onlyConnected && party != DeliveryLoops.TRANSIENTS ? connected : members.size();
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.carillon.topic;
 import org.jspecify.annotations.Nullable;
 
 /** A part of a shared subscription's members that is reached in one way, and how many they are. */
-sealed interface Share permits PartyShare, FarShare {
+sealed interface Share permits PartyShare, RemoteShare {
 
     /** How many members it counts for: those that are connected, or all. */
     int weight(boolean connected);

@@ -23,14 +23,14 @@ final class SpreadGroup extends SharedGroup {
         }
     }
 
-    private final Lanes lanes;
+    private final DeliveryLoops lanes;
     private volatile Share[] shares = {};
 
     /** Counts the messages. */
     @SuppressWarnings("unused") // through TURN
     private volatile int turn;
 
-    SpreadGroup(TopicFilter filter, Lanes lanes) {
+    SpreadGroup(TopicFilter filter, DeliveryLoops lanes) {
         super(filter);
         this.lanes = lanes;
     }
@@ -82,7 +82,7 @@ final class SpreadGroup extends SharedGroup {
         for (Share share : shares) {
             switch (share) {
                 case PartyShare here -> here.members().forEach(action);
-                case FarShare far -> action.accept(far.target());
+                case RemoteShare far -> action.accept(far.target());
             }
         }
     }
@@ -116,7 +116,7 @@ final class SpreadGroup extends SharedGroup {
 
     @Override
     boolean leave(Subscriber subscriber) {
-        if (subscriber instanceof StandIn) {
+        if (subscriber instanceof RemoteSubscribers) {
             return remove(subscriber);
         }
         PartyShare share = shareOf(lanes.partyOfLane(subscriber.lane()));
@@ -141,7 +141,7 @@ final class SpreadGroup extends SharedGroup {
     }
 
     /** Members elsewhere, so many from now on; returns true if their stand-in is new here. */
-    boolean put(FarShare share) {
+    boolean put(RemoteShare share) {
         return put(share.target().subscriber(), share);
     }
 
@@ -183,7 +183,7 @@ final class SpreadGroup extends SharedGroup {
             boolean its =
                     switch (now[i]) {
                         case PartyShare here -> here.isOf(party);
-                        case FarShare far -> far.target().isFor(subscriber);
+                        case RemoteShare far -> far.target().isFor(subscriber);
                     };
             if (its) {
                 return i;

@@ -37,8 +37,8 @@ public final class Target {
     }
 
     /** The target of a stand-in, whatever the filter: it takes all as it was published. */
-    Target(StandIn standIn) {
-        this.subscriber = standIn;
+    Target(RemoteSubscribers remote) {
+        this.subscriber = remote;
         this.subscription = null;
         this.qos = QoS.EXACTLY_ONCE;
         this.retainAsPublished = true;
@@ -58,7 +58,9 @@ public final class Target {
 
     /** The one target of two matching subscriptions of the same subscriber. */
     static Target merge(Target a, Target b) {
-        return a.subscriber instanceof StandIn ? a : new Target(a, b); // it has one for all
+        return a.subscriber instanceof RemoteSubscribers
+                ? a
+                : new Target(a, b); // it has one for all
     }
 
     private static @Nullable Target mergeNullable(@Nullable Target a, @Nullable Target b) {

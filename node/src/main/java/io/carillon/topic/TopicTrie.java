@@ -33,7 +33,7 @@ public final class TopicTrie {
     }
 
     /** The trie of a node with peers, which are told what the listener hears. */
-    public TopicTrie(Lanes lanes, FilterListener listener) {
+    public TopicTrie(DeliveryLoops lanes, FilterListener listener) {
         this(new Writer(lanes, listener), true);
     }
 
@@ -126,13 +126,13 @@ public final class TopicTrie {
      *
      * @return false if the stand-in has this filter already
      */
-    public boolean route(StandIn standIn, TopicFilter filter) {
+    public boolean route(RemoteSubscribers remote, TopicFilter filter) {
         if (filter.isShared()) {
-            return route(standIn, filter, 1, 1);
+            return route(remote, filter, 1, 1);
         }
         byte[] pattern = patternOf(filter);
         synchronized (writing) {
-            return writer.add(standIn.target(), filter, pattern) == null;
+            return writer.add(remote.target(), filter, pattern) == null;
         }
     }
 
@@ -143,10 +143,11 @@ public final class TopicTrie {
      * @param total members at all, at least 1
      * @return false if it had members of this stand-in already
      */
-    public boolean route(StandIn standIn, TopicFilter sharedFilter, int connected, int total) {
+    public boolean route(
+            RemoteSubscribers remote, TopicFilter sharedFilter, int connected, int total) {
         String name = nameOf(sharedFilter);
         byte[] pattern = patternOf(sharedFilter);
-        FarShare share = new FarShare(standIn.target(sharedFilter), connected, total);
+        RemoteShare share = new RemoteShare(remote.target(sharedFilter), connected, total);
         synchronized (writing) {
             return writer.add(share, sharedFilter, name, pattern);
         }
@@ -157,10 +158,10 @@ public final class TopicTrie {
      *
      * @return false if nobody did
      */
-    public boolean unroute(StandIn standIn, TopicFilter filter) {
+    public boolean unroute(RemoteSubscribers remote, TopicFilter filter) {
         byte[] pattern = patternOf(filter);
         synchronized (writing) {
-            return writer.remove(standIn, filter, pattern);
+            return writer.remove(remote, filter, pattern);
         }
     }
 
@@ -199,7 +200,7 @@ public final class TopicTrie {
      * A member of this node for a message that another node has sent here for this shared
      * subscription. One that is connected, or else any.
      *
-     * @param party which members it was sent for; see {@link Lanes}
+     * @param party which members it was sent for; see {@link DeliveryLoops}
      * @return null if there is none (any more)
      */
     public @Nullable Target pickHere(

@@ -14,7 +14,7 @@ final class Writer {
     final AtomicLong version = new AtomicLong();
 
     /** Null on a node that is alone: nobody listens, and nobody stands in. */
-    private final @Nullable Lanes lanes;
+    private final @Nullable DeliveryLoops lanes;
 
     private final FilterListener listener;
     private long subscriptions;
@@ -25,7 +25,7 @@ final class Writer {
     /** Changed by the writer alone, read by any thread. */
     private volatile int groups;
 
-    Writer(@Nullable Lanes lanes, FilterListener listener) {
+    Writer(@Nullable DeliveryLoops lanes, FilterListener listener) {
         this.lanes = lanes;
         this.listener = listener;
     }
@@ -70,7 +70,7 @@ final class Writer {
     }
 
     /** Has so many members elsewhere from now on; false if the group had some of the stand-in. */
-    boolean add(FarShare share, TopicFilter filter, String name, byte[] pattern) {
+    boolean add(RemoteShare share, TopicFilter filter, String name, byte[] pattern) {
         boolean isNew =
                 groupAt(tree.grow(pattern), name, filter, pattern) instanceof SpreadGroup group
                         && group.put(share);
@@ -181,7 +181,7 @@ final class Writer {
     }
 
     private void count(Subscriber subscriber, TopicFilter filter, int by) {
-        if (subscriber instanceof StandIn) {
+        if (subscriber instanceof RemoteSubscribers) {
             routes += by;
         } else {
             subscriptions += by;

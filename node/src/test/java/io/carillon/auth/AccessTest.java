@@ -33,11 +33,11 @@ final class AccessTest {
             return (data, answer) -> {
                 said.add(new String(data, StandardCharsets.UTF_8));
                 if (said.size() == 1) {
-                    answer.accept(new Verdict.Challenge(data));
+                    answer.accept(new AuthResult.Challenge(data));
                 } else if (said.get(0).equals(said.get(1))) {
-                    answer.accept(new Verdict.Accepted(Identity.of(said.get(0), login), data));
+                    answer.accept(new AuthResult.Accepted(Identity.of(said.get(0), login), data));
                 } else {
-                    answer.accept(new Verdict.Refused(ReasonCode.NOT_AUTHORIZED, "differs"));
+                    answer.accept(new AuthResult.Refused(ReasonCode.NOT_AUTHORIZED, "differs"));
                 }
             };
         }
@@ -46,8 +46,9 @@ final class AccessTest {
     @Test
     void aMethodThatIsKnown() {
         EnhancedAuthenticator.Exchange exchange = access.begin("TWICE", login);
-        assertInstanceOf(Verdict.Challenge.class, step(exchange, "ann"));
-        Verdict.Accepted accepted = assertInstanceOf(Verdict.Accepted.class, step(exchange, "ann"));
+        assertInstanceOf(AuthResult.Challenge.class, step(exchange, "ann"));
+        AuthResult.Accepted accepted =
+                assertInstanceOf(AuthResult.Accepted.class, step(exchange, "ann"));
         assertEquals("ann", accepted.identity().userName());
     }
 
@@ -55,7 +56,7 @@ final class AccessTest {
     @Test
     void aMethodThatIsUnknown() {
         assertEquals(
-                new Verdict.Refused(
+                new AuthResult.Refused(
                         ReasonCode.BAD_AUTHENTICATION_METHOD, "unknown authentication method X"),
                 step(access.begin("X", login), "ann"));
     }
@@ -69,7 +70,8 @@ final class AccessTest {
     @Test
     void aRefusalNamesAnError() {
         assertThrows(
-                IllegalArgumentException.class, () -> new Verdict.Refused(ReasonCode.SUCCESS, ""));
+                IllegalArgumentException.class,
+                () -> new AuthResult.Refused(ReasonCode.SUCCESS, ""));
     }
 
     @Test
@@ -87,8 +89,8 @@ final class AccessTest {
                 Authorizer.ALLOW_ALL);
     }
 
-    private static Verdict step(EnhancedAuthenticator.Exchange exchange, String said) {
-        List<Verdict> answers = new ArrayList<>();
+    private static AuthResult step(EnhancedAuthenticator.Exchange exchange, String said) {
+        List<AuthResult> answers = new ArrayList<>();
         exchange.step(said.getBytes(StandardCharsets.UTF_8), answers::add);
         assertEquals(1, answers.size());
         return answers.getFirst();

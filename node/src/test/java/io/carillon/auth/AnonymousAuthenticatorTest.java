@@ -34,13 +34,13 @@ final class AnonymousAuthenticatorTest {
     void byPolicyAndAddress(
             AnonymousPolicy policy, String peer, String local, String user, ReasonCode outcome) {
         switch (check(policy, Logins.of(user, peer, local))) {
-            case Verdict.Accepted(Identity identity, _) -> {
+            case AuthResult.Accepted(Identity identity, _) -> {
                 assertEquals(outcome, ReasonCode.SUCCESS);
                 assertNull(identity.userName(), "a name that nobody checked");
                 assertEquals("client-1", identity.clientId());
                 assertEquals(new InetSocketAddress(peer, 4000), identity.address());
             }
-            case Verdict.Refused(ReasonCode reason, _) -> assertEquals(outcome, reason);
+            case AuthResult.Refused(ReasonCode reason, _) -> assertEquals(outcome, reason);
         }
     }
 
@@ -56,7 +56,7 @@ final class AnonymousAuthenticatorTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 2),
                         "tcp");
         assertEquals(
-                new Verdict.Refused(
+                new AuthResult.Refused(
                         ReasonCode.NOT_AUTHORIZED,
                         "anonymous clients are allowed from this host only"),
                 check(AnonymousPolicy.LOOPBACK, login));
@@ -68,12 +68,12 @@ final class AnonymousAuthenticatorTest {
         InetSocketAddress here = new InetSocketAddress(InetAddress.getLoopbackAddress(), 2);
         Login login =
                 new Login("c", null, null, null, null, null, "X-Real-IP", here, here, "websocket");
-        Verdict.Refused refused =
-                assertInstanceOf(Verdict.Refused.class, check(AnonymousPolicy.LOOPBACK, login));
+        AuthResult.Refused refused =
+                assertInstanceOf(AuthResult.Refused.class, check(AnonymousPolicy.LOOPBACK, login));
         assertEquals(ReasonCode.NOT_AUTHORIZED, refused.reason());
         assertTrue(refused.cause().contains("its header X-Real-IP says"), refused::cause);
         assertTrue(refused.cause().contains("auth.allowAnonymous"), refused::cause);
-        assertInstanceOf(Verdict.Accepted.class, check(AnonymousPolicy.TRUE, login));
+        assertInstanceOf(AuthResult.Accepted.class, check(AnonymousPolicy.TRUE, login));
     }
 
     @Test
@@ -83,8 +83,8 @@ final class AnonymousAuthenticatorTest {
         assertEquals("Login[client-1, bob, /127.0.0.1:4000, tcp]", login.toString());
     }
 
-    private static Verdict.Final check(AnonymousPolicy policy, Login login) {
-        AtomicReference<Verdict.Final> answer = new AtomicReference<>();
+    private static AuthResult.Final check(AnonymousPolicy policy, Login login) {
+        AtomicReference<AuthResult.Final> answer = new AtomicReference<>();
         new AnonymousAuthenticator(policy).authenticate(login, answer::set);
         return answer.get();
     }

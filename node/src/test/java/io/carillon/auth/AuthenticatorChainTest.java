@@ -15,10 +15,10 @@ final class AuthenticatorChainTest {
     private final List<String> asked = new ArrayList<>();
 
     /** A check with an opinion on everyone, or on no one. */
-    private record Fixed(String name, Optional<Verdict.Final> opinion, List<String> asked)
+    private record Fixed(String name, Optional<AuthResult.Final> opinion, List<String> asked)
             implements CredentialCheck {
         @Override
-        public void check(Login login, Consumer<Optional<Verdict.Final>> answer) {
+        public void check(Login login, Consumer<Optional<AuthResult.Final>> answer) {
             asked.add(name);
             answer.accept(opinion);
         }
@@ -26,14 +26,14 @@ final class AuthenticatorChainTest {
 
     @Test
     void theFirstOpinionDecides() {
-        Verdict.Refused no = new Verdict.Refused(ReasonCode.NOT_AUTHORIZED, "wrong");
+        AuthResult.Refused no = new AuthResult.Refused(ReasonCode.NOT_AUTHORIZED, "wrong");
         assertEquals(no, ask(silent("one"), new Fixed("two", Optional.of(no), asked), silent("3")));
         assertEquals(List.of("one", "two"), asked);
     }
 
     @Test
     void whomNoCheckKnows() {
-        assertEquals(new Verdict.Accepted(Identity.anonymous(login)), ask(silent("one")));
+        assertEquals(new AuthResult.Accepted(Identity.anonymous(login)), ask(silent("one")));
         assertEquals(List.of("one"), asked);
     }
 
@@ -41,12 +41,12 @@ final class AuthenticatorChainTest {
         return new Fixed(name, Optional.empty(), asked);
     }
 
-    private Verdict.Final ask(CredentialCheck... checks) {
-        List<Verdict.Final> answers = new ArrayList<>();
+    private AuthResult.Final ask(CredentialCheck... checks) {
+        List<AuthResult.Final> answers = new ArrayList<>();
         new AuthenticatorChain(
                         List.of(checks),
                         (client, answer) ->
-                                answer.accept(new Verdict.Accepted(Identity.anonymous(client))))
+                                answer.accept(new AuthResult.Accepted(Identity.anonymous(client))))
                 .authenticate(login, answers::add);
         assertEquals(1, answers.size());
         return answers.getFirst();

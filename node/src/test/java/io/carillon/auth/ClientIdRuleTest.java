@@ -34,7 +34,7 @@ final class ClientIdRuleTest {
     void byPolicyAndName(ClientIdPolicy policy, String user, String clientId, boolean allowed) {
         Login login = Logins.withPassword(clientId, "shown", "secret");
         Identity identity = user == null ? Identity.anonymous(login) : Identity.of(user, login);
-        Verdict.Refused refusal = new ClientIdRule(policy, false).refusal(login, identity);
+        AuthResult.Refused refusal = new ClientIdRule(policy, false).refusal(login, identity);
         if (allowed) {
             assertNull(refusal);
         } else {

@@ -39,10 +39,10 @@ final class GrantedTopicsTest {
         assertTrue(all.maySubscribe(limited, TopicFilter.of("$share/g/b/#"), QoS.EXACTLY_ONCE));
         assertFalse(all.maySubscribe(limited, TopicFilter.of("+/#"), QoS.AT_MOST_ONCE));
         assertEquals(
-                new Ruling(false, "the client's token is for [a/+] only"),
+                new AccessDecision(false, "the client's token is for [a/+] only"),
                 all.whyPublish(limited, topic("b"), QoS.AT_MOST_ONCE, false));
         assertEquals(
-                new Ruling(false, "the client's token is for [b, b/+/#] only"),
+                new AccessDecision(false, "the client's token is for [b, b/+/#] only"),
                 all.whySubscribe(limited, TopicFilter.of("#"), QoS.AT_MOST_ONCE));
     }
 

@@ -32,17 +32,17 @@ import java.util.List;
 final class ClientRate implements MqttClient.User {
     private static final int WINDOW = 500;
 
-    private final Passages topics =
-            new Passages(
+    private final TopicMappings topics =
+            new TopicMappings(
                     List.of(
-                            new Passages.Passage(
+                            new TopicMappings.Passage(
                                     new TopicMap.Rule("rate/#", "", ""), QoS.AT_LEAST_ONCE)));
-    private final Way way =
-            new Way(
+    private final BridgeDirection direction =
+            new BridgeDirection(
                     "rate",
                     new TopicMap(topics.rules(), 99, 99),
                     LoopMark.of("rate"),
-                    new WayCounts(),
+                    new DirectionCounts(),
                     InstantSource.system());
     private final MqttClient from = client();
     private final MqttClient to = client();
@@ -112,8 +112,8 @@ final class ClientRate implements MqttClient.User {
                     topics.subscribe(from, RetainHandling.NEVER);
                 }
             }
-            case Publish publish -> way.publish(publish, from, to);
-            case Puback puback -> way.answer(puback, from);
+            case Publish publish -> direction.publish(publish, from, to);
+            case Puback puback -> direction.answer(puback, from);
             default -> {}
         }
     }

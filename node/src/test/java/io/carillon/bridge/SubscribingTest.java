@@ -20,14 +20,14 @@ final class SubscribingTest {
     /** A service that takes eight filters at a time, and no QoS 2. */
     @Test
     void asksForNoMoreThanTheOtherBrokerHas() throws MalformedPacket {
-        Passages passages =
-                new Passages(
+        TopicMappings mappings =
+                new TopicMappings(
                         IntStream.range(0, 20)
                                 .mapToObj(i -> new TopicMap.Rule("t/" + i, "", ""))
-                                .map(rule -> new Passages.Passage(rule, QoS.EXACTLY_ONCE))
+                                .map(rule -> new TopicMappings.Passage(rule, QoS.EXACTLY_ONCE))
                                 .toList());
         End end = new End(MqttVersion.V5, 1_000, QoS.AT_LEAST_ONCE);
-        Subscribing subscribing = Subscribing.begin(passages, end.client, RetainHandling.ALWAYS);
+        Subscribing subscribing = Subscribing.begin(mappings, end.client, RetainHandling.ALWAYS);
         List<String> asked = new ArrayList<>();
         List<String> refused = new ArrayList<>();
         for (int count : List.of(8, 8, 4)) {

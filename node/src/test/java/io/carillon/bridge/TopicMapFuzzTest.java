@@ -53,10 +53,10 @@ class TopicMapFuzzTest {
         BridgeTopic rule =
                 new BridgeTopic(lines[0], BridgeTopic.Direction.BOTH, 1, lines[1], lines[2]);
         Topic topic = Topic.of(lines[3]);
-        Optional<Topic> there = map(Passages.out(List.of(rule))).rename(topic);
+        Optional<Topic> there = map(TopicMappings.out(List.of(rule))).rename(topic);
         if (there.isPresent()) {
             assertTrue(TopicSets.matches(lines[1] + lines[0], topic.name()));
-            Optional<Topic> back = map(Passages.in(List.of(rule))).rename(there.get());
+            Optional<Topic> back = map(TopicMappings.in(List.of(rule))).rename(there.get());
             // A name that begins with $ does not match a wildcard there.
             assertTrue(back.isPresent() || there.get().isReserved(), there + " does not come back");
             back.ifPresent(same -> assertEquals(topic, same));
@@ -82,7 +82,7 @@ class TopicMapFuzzTest {
         }
     }
 
-    private static TopicMap map(Passages passages) {
-        return new TopicMap(passages.rules(), LEVELS_MAX, BYTES_MAX);
+    private static TopicMap map(TopicMappings mappings) {
+        return new TopicMap(mappings.rules(), LEVELS_MAX, BYTES_MAX);
     }
 }

@@ -312,7 +312,7 @@ final class ConnectTest {
         TestBroker broker = new TestBroker();
         broker.sessions.held = true;
         TestClient client = broker.open().send(connect(MqttVersion.V5, "c"));
-        broker.sessions.last().outlet().refused(ReasonCode.SERVER_BUSY, "full");
+        broker.sessions.last().channel().refused(ReasonCode.SERVER_BUSY, "full");
         assertEquals(ReasonCode.SERVER_BUSY, client.expect(Connack.class).reason());
         client.expectClosed();
     }

@@ -25,7 +25,7 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.lane.NetCount;
 import io.carillon.session.SubscribeCommand;
-import io.carillon.shard.Outlet;
+import io.carillon.shard.ClientChannel;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,8 +45,8 @@ final class DurableLinkTest {
         return broker.open().in(connect("c", properties(60, 10, maximumPacketSize, 0)));
     }
 
-    private Outlet outlet() {
-        return broker.sessions.last().outlet();
+    private ClientChannel channel() {
+        return broker.sessions.last().channel();
     }
 
     @Test
@@ -85,7 +85,7 @@ final class DurableLinkTest {
         assertInstanceOf(SubscribeCommand.Refused.class, command.items().getFirst());
         client.expectNothing();
         Suback suback = new Suback(77, List.of(ReasonCode.NOT_AUTHORIZED));
-        outlet().send(List.of(suback));
+        channel().send(List.of(suback));
         client.expect(suback);
     }
 
@@ -94,9 +94,9 @@ final class DurableLinkTest {
     void countsQos2MessagesUntilTheShardCompletesThem() {
         TestClient client = durable(Integer.MAX_VALUE);
         client.send(publish("a", "1", QoS.EXACTLY_ONCE, 1));
-        outlet().send(List.of(new Pubrec(1)));
+        channel().send(List.of(new Pubrec(1)));
         client.expect(new Pubrec(1)).send(new Pubrel(1));
-        outlet().send(List.of(new Pubcomp(1)));
+        channel().send(List.of(new Pubcomp(1)));
         client.expect(new Pubcomp(1));
         client.send(publish("a", "2", QoS.EXACTLY_ONCE, 2)).expectOpen();
         client.send(publish("a", "3", QoS.EXACTLY_ONCE, 3));
@@ -108,7 +108,8 @@ final class DurableLinkTest {
     @Test
     void answersForAClientThatCannotTakeAMessage() {
         TestClient client = durable(100);
-        outlet().send(
+        channel()
+                .send(
                         List.of(
                                 publish("a", "x".repeat(200), QoS.AT_LEAST_ONCE, 5),
                                 publish("a", "x".repeat(200), QoS.EXACTLY_ONCE, 6),
@@ -125,21 +126,21 @@ final class DurableLinkTest {
     @Test
     void tellsTheShardWhenTheClientTakesPacketsAgain() {
         TestClient client = durable(Integer.MAX_VALUE);
-        assertFalse(outlet().congested());
+        assertFalse(channel().congested());
         DeliveryTest.writable(client, false);
-        assertTrue(outlet().congested());
+        assertTrue(channel().congested());
         DeliveryTest.writable(client, true);
-        assertFalse(outlet().congested());
+        assertFalse(channel().congested());
         assertEquals(1, broker.sessions.drained);
     }
 
     @Test
     void endsWhenTheShardSaysSo() {
         TestClient client = durable(Integer.MAX_VALUE);
-        outlet().close(ReasonCode.ADMINISTRATIVE_ACTION, "by the operator");
+        channel().close(ReasonCode.ADMINISTRATIVE_ACTION, "by the operator");
         assertEquals(ReasonCode.ADMINISTRATIVE_ACTION, client.expect(Disconnect.class).reason());
         client.expectClosed();
-        outlet().send(List.of(new Pubrec(1)));
+        channel().send(List.of(new Pubrec(1)));
         client.expectNothing();
     }
 
@@ -158,9 +159,9 @@ final class DurableLinkTest {
                                         null,
                                         null,
                                         ConnectProperties.DEFAULT));
-        outlet().send(List.of(new Pubrec(1, ReasonCode.QUOTA_EXCEEDED)));
+        channel().send(List.of(new Pubrec(1, ReasonCode.QUOTA_EXCEEDED)));
         client.expect(Pubrec.class);
-        outlet().send(List.of(new Pubrec(2, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR)));
+        channel().send(List.of(new Pubrec(2, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR)));
         client.expectClosed();
     }
 }

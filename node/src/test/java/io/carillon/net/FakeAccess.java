@@ -1,14 +1,14 @@
 package io.carillon.net;
 
 import io.carillon.auth.Access;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
+import io.carillon.auth.BanCheck;
 import io.carillon.auth.ClientIdRule;
 import io.carillon.auth.EnhancedAuthenticator;
-import io.carillon.auth.Exclusions;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Lets everybody in but the user {@code eve}; {@code secret/...} is for nobody. The method {@code
  * ECHO} challenges once and wants the challenge back. Answers when the test says so, if it wants.
  */
-final class FakeAccess implements Authorizer, EnhancedAuthenticator, Exclusions {
+final class FakeAccess implements Authorizer, EnhancedAuthenticator, BanCheck {
     final List<Runnable> held = new ArrayList<>();
     boolean later;
     long generation;
@@ -43,7 +43,7 @@ final class FakeAccess implements Authorizer, EnhancedAuthenticator, Exclusions 
         return new Access(this::authenticate, List.of(this), this, this, ClientIdRule.NONE);
     }
 
-    private void authenticate(Login login, Consumer<Verdict.Final> answer) {
+    private void authenticate(Login login, Consumer<AuthResult.Final> answer) {
         if (later) {
             held.add(() -> answer.accept(verdict(login)));
         } else {
@@ -51,10 +51,10 @@ final class FakeAccess implements Authorizer, EnhancedAuthenticator, Exclusions 
         }
     }
 
-    private Verdict.Final verdict(Login login) {
+    private AuthResult.Final verdict(Login login) {
         return "eve".equals(login.userName())
-                ? new Verdict.Refused(ReasonCode.BAD_USER_NAME_OR_PASSWORD, "no such user")
-                : new Verdict.Accepted(identity(login));
+                ? new AuthResult.Refused(ReasonCode.BAD_USER_NAME_OR_PASSWORD, "no such user")
+                : new AuthResult.Accepted(identity(login));
     }
 
     private Identity identity(Login login) {
@@ -85,11 +85,11 @@ final class FakeAccess implements Authorizer, EnhancedAuthenticator, Exclusions 
         return (data, answer) -> {
             if (!challenged[0]) {
                 challenged[0] = true;
-                answer.accept(new Verdict.Challenge(new byte[] {42}));
+                answer.accept(new AuthResult.Challenge(new byte[] {42}));
             } else if (data != null && data.length == 1 && data[0] == 42) {
-                answer.accept(new Verdict.Accepted(identity(login), new byte[] {1}));
+                answer.accept(new AuthResult.Accepted(identity(login), new byte[] {1}));
             } else {
-                answer.accept(new Verdict.Refused(ReasonCode.NOT_AUTHORIZED, "wrong answer"));
+                answer.accept(new AuthResult.Refused(ReasonCode.NOT_AUTHORIZED, "wrong answer"));
             }
         };
     }

@@ -2,10 +2,10 @@ package io.carillon.net;
 
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.shard.Publication;
 import io.carillon.shard.Receipt;
-import io.carillon.topic.LaneTargets;
+import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
 import io.carillon.topic.Target;
@@ -22,13 +22,13 @@ final class FakeRouter implements MessageRouter {
     boolean held;
     boolean failing;
     private final TopicTrie topics;
-    private IoLanes lanes;
+    private EventLoopDeliveries lanes;
 
     FakeRouter(TopicTrie topics) {
         this.topics = topics;
     }
 
-    void lanes(IoLanes lanes) {
+    void lanes(EventLoopDeliveries lanes) {
         this.lanes = lanes;
     }
 
@@ -38,7 +38,7 @@ final class FakeRouter implements MessageRouter {
             throw new IllegalStateException("as the test wants it");
         }
         published.add(publication);
-        for (LaneTargets lane : match.lanes()) {
+        for (LoopTargets lane : match.lanes()) {
             lanes.lanes().get(lane.lane()).handOut(publication, lane.targets(), null);
         }
         for (SharedGroup group : match.groups()) {

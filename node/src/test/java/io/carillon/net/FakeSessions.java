@@ -48,10 +48,10 @@ final class FakeSessions implements SessionOwner {
     void answer(AttachRequest request) {
         AttachRequest old = live.put(request.clientId(), request);
         if (old != null) {
-            old.outlet().close(ReasonCode.SESSION_TAKEN_OVER, "another connection");
+            old.channel().close(ReasonCode.SESSION_TAKEN_OVER, "another connection");
         }
         boolean durable = request.sessionExpirySeconds() > 0;
-        request.outlet().attached(new Attached(++attachments, sessionPresent, durable));
+        request.channel().attached(new Attached(++attachments, sessionPresent, durable));
     }
 
     @Override

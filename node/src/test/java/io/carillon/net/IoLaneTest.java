@@ -10,9 +10,9 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.net.lane.IoLane;
+import io.carillon.net.lane.EventLoopDelivery;
 import io.carillon.shard.Publication;
-import io.carillon.topic.LaneTargets;
+import io.carillon.topic.LoopTargets;
 import io.netty.channel.DefaultEventLoop;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -26,9 +26,9 @@ final class IoLaneTest {
     void isCongestedWhileTooMuchWaits() throws InterruptedException {
         TestBroker broker = new TestBroker();
         TestClient client = broker.open().in(MqttVersion.V5, "c").subscribed("t", QoS.AT_MOST_ONCE);
-        LaneTargets targets = broker.topics.match(Topic.of("t")).lanes()[0];
+        LoopTargets targets = broker.topics.match(Topic.of("t")).lanes()[0];
         DefaultEventLoop busy = new DefaultEventLoop();
-        IoLane lane = new IoLane(targets.lane(), busy, 1_000, broker.memory);
+        EventLoopDelivery lane = new EventLoopDelivery(targets.lane(), busy, 1_000, broker.memory);
         CountDownLatch free = new CountDownLatch(1);
         busy.execute(() -> awaitQuietly(free));
         Message message = Message.of(Topic.of("t"), new byte[300]);
@@ -55,11 +55,11 @@ final class IoLaneTest {
     void forgetsWhatComesAfterItsEnd() throws InterruptedException {
         TestBroker broker = new TestBroker();
         broker.open().in(MqttVersion.V5, "c").subscribed("t", QoS.AT_MOST_ONCE);
-        LaneTargets targets = broker.topics.match(Topic.of("t")).lanes()[0];
+        LoopTargets targets = broker.topics.match(Topic.of("t")).lanes()[0];
         DefaultEventLoop ended = new DefaultEventLoop();
         ended.execute(() -> {});
         assertTrue(ended.shutdownGracefully(0, 1, TimeUnit.SECONDS).await(10, TimeUnit.SECONDS));
-        IoLane lane = new IoLane(targets.lane(), ended, 1_000, broker.memory);
+        EventLoopDelivery lane = new EventLoopDelivery(targets.lane(), ended, 1_000, broker.memory);
         Message message = Message.of(Topic.of("t"), new byte[1]);
         lane.handOut(
                 new Publication(message, QoS.AT_MOST_ONCE, false, "w"), targets.targets(), null);

@@ -67,7 +67,7 @@ final class PermissionChangeTest {
                 broker.open().in(connect("c", properties(60, 10, Integer.MAX_VALUE, 0)));
         broker.sessions
                 .last()
-                .outlet()
+                .channel()
                 .send(
                         List.of(
                                 publish("secret/x", "1", QoS.AT_LEAST_ONCE, 1),

@@ -164,7 +164,7 @@ final class SnGatewayFuzzTest {
                                 false,
                                 false,
                                 qos.acknowledged() ? packetId : 0);
-        broker.sessions.live.values().forEach(each -> each.outlet().send(List.of(packet)));
+        broker.sessions.live.values().forEach(each -> each.channel().send(List.of(packet)));
     }
 
     private static void drain(EmbeddedChannel socket) {

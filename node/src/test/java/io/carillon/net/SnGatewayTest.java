@@ -146,7 +146,7 @@ final class SnGatewayTest {
                         false,
                         qos.acknowledged() ? 1 : 0);
         new ArrayList<>(sensors.broker.sessions.live.values())
-                .forEach(each -> each.outlet().send(List.of(packet)));
+                .forEach(each -> each.channel().send(List.of(packet)));
         sensors.broker.settle();
     }
 }

@@ -2,9 +2,9 @@ package io.carillon.net;
 
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.codec.DecoderLimits;
-import io.carillon.net.lane.IoLane;
-import io.carillon.net.lane.IoLanes;
-import io.carillon.net.lane.LaneMemory;
+import io.carillon.net.lane.EventLoopDeliveries;
+import io.carillon.net.lane.EventLoopDelivery;
+import io.carillon.net.lane.LoopMemory;
 import io.carillon.net.lane.NetCount;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -38,8 +38,8 @@ final class TestBroker {
     final List<String> letIn = new ArrayList<>();
     final List<Runnable> barrier = new ArrayList<>();
     boolean barrierUp;
-    final LaneMemory memory = new LaneMemory(1 << 20, Long.MAX_VALUE, 1 << 20);
-    final IoLanes lanes;
+    final LoopMemory memory = new LoopMemory(1 << 20, Long.MAX_VALUE, 1 << 20);
+    final EventLoopDeliveries lanes;
     final ConnectionFactory factory;
     private final List<EmbeddedChannel> channels = new ArrayList<>();
     private final List<TestClient> clients = new ArrayList<>();
@@ -49,13 +49,13 @@ final class TestBroker {
     }
 
     TestBroker(TestLimits limits) {
-        List<IoLane> loops = new ArrayList<>();
+        List<EventLoopDelivery> loops = new ArrayList<>();
         for (int i = 0; i < CLIENTS_MAX; i++) {
             EmbeddedChannel channel = EmbeddedChannel.builder().ticker(ticker).build();
             channels.add(channel);
-            loops.add(new IoLane(i, channel.eventLoop(), 1 << 16, memory));
+            loops.add(new EventLoopDelivery(i, channel.eventLoop(), 1 << 16, memory));
         }
-        lanes = new IoLanes(loops);
+        lanes = new EventLoopDeliveries(loops);
         router.lanes(lanes);
         factory =
                 new ConnectionFactory(

@@ -1,7 +1,7 @@
 package io.carillon.net;
 
 import io.carillon.address.AddressGroups;
-import io.carillon.auth.Exclusions;
+import io.carillon.auth.BanCheck;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.SnGateway;
@@ -107,7 +107,7 @@ final class TestSensors {
                         }
                     }
                 },
-                Exclusions.NONE,
+                BanCheck.NONE,
                 broker.clock);
     }
 }

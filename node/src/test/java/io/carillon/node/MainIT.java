@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.cluster.DiskId;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.ownership.Home;
+import io.carillon.cluster.ownership.NodePlacement;
 import io.carillon.cluster.ownership.ShardMap;
-import io.carillon.cluster.ownership.founding.Charter;
-import io.carillon.cluster.ownership.founding.Standing;
-import io.carillon.cluster.ownership.founding.StoredCharter;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.ownership.founding.BootstrapStatus;
+import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.StorageConfig;
 import io.carillon.mqtt.packet.MqttVersion;
@@ -133,17 +133,18 @@ final class MainIT {
     /** By then it accepts connections, and is stopped in good order. */
     @Test
     void whatItsClusterRefusesHasNotStarted() throws Exception {
-        Home other = new Home(new Voter(new NodeId("n2"), new DiskId(1, 2)), "");
-        Charter charter =
-                new Charter("carillon", 1, List.of(other), ShardMap.place(16, 1, List.of(other)));
+        NodePlacement other = new NodePlacement(new Voter(new NodeId("n2"), new DiskId(1, 2)), "");
+        BootstrapRecord bootstrapRecord =
+                new BootstrapRecord(
+                        "carillon", 1, List.of(other), ShardMap.place(16, 1, List.of(other)));
         StorageConfig storage =
                 new ConfigReader(Map.of(), "host")
                         .read(Optional.empty(), List.of())
                         .config()
                         .storage();
         try (Store store = RocksStore.open(data(), Core.spaces(), Limits.store(storage))) {
-            new StoredCharter(store, ClusterCore.SPACE)
-                    .hold(new Standing(other.voter(), charter, true));
+            new StoredBootstrapRecord(store, ClusterCore.SPACE)
+                    .hold(new BootstrapStatus(other.voter(), bootstrapRecord, true));
         }
         assertEndsWithOne(
                 "carillon cannot start: the data directory is that of n2",

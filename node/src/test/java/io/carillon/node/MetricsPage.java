@@ -10,7 +10,7 @@ import io.carillon.metrics.Family;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.PrometheusPage;
 import io.carillon.metrics.Table;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.node.cluster.ClusterFigures;
 import io.carillon.shard.ShardMetrics;
 import io.carillon.timing.Durations;
@@ -54,7 +54,8 @@ final class MetricsPage {
     private MetricsPage() {}
 
     /** All tables, with a peer, a shard and a bridge that are called {@value #ANY}. */
-    static List<Table> tables(IoLanes lanes, Supplier<Map<String, List<Durations>>> loopDelays) {
+    static List<Table> tables(
+            EventLoopDeliveries lanes, Supplier<Map<String, List<Durations>>> loopDelays) {
         LinkStats link =
                 new LinkStats(
                         false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, new Durations());
@@ -76,7 +77,7 @@ final class MetricsPage {
 
     /** All names that the broker gives itself. */
     static List<Family> families() {
-        List<Table> tables = tables(new IoLanes(List.of()), Map::of);
+        List<Table> tables = tables(new EventLoopDeliveries(List.of()), Map::of);
         tables.add(PrometheusPage.build(Map::of));
         return Stream.concat(
                         Metric.families().stream(),

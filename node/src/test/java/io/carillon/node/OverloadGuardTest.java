@@ -3,7 +3,7 @@ package io.carillon.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.config.OverloadConfig;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.node.OverloadGuard.Relief;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** When a node takes itself for overloaded, and when no longer. */
 final class OverloadGuardTest {
-    private final IoLanes lanes = new IoLanes(List.of());
+    private final EventLoopDeliveries lanes = new EventLoopDeliveries(List.of());
     private long delayMillis;
     private int heapPercent;
 

@@ -6,7 +6,7 @@ import io.carillon.generated.GeneratedFile;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.PrometheusPage;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -41,7 +41,7 @@ final class ReleasedMetricsTest {
         }
         try (LoopWatch watch = LoopWatch.start(List.of(), List.of(), loops);
                 PrometheusPage page = new PrometheusPage(metrics.build(), ANY, ANY)) {
-            MetricsPage.tables(IoLanes.of(loops, 1), watch::delays).forEach(page::show);
+            MetricsPage.tables(EventLoopDeliveries.of(loops, 1), watch::delays).forEach(page::show);
             GeneratedFile.released(getClass(), "metrics.txt").assertKeeps(series(page.text()));
         }
     }

@@ -3,8 +3,8 @@ package io.carillon.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.auth.AssignedUsers;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
 import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
 import java.net.InetSocketAddress;
@@ -49,7 +49,7 @@ class SensorUsersTest {
                 new Login(clientId, null, null, null, address, address, listener),
                 answer ->
                         found.add(
-                                answer.map(Verdict.Accepted.class::cast)
+                                answer.map(AuthResult.Accepted.class::cast)
                                         .map(accepted -> accepted.identity().userName())
                                         .orElse("none")));
         return found.getFirst();

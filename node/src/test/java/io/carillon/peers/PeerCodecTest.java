@@ -25,13 +25,13 @@ import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
-import io.carillon.record.Origin;
 import io.carillon.record.Principal;
+import io.carillon.record.PublishSequence;
 import io.carillon.session.SubscribeCommand;
-import io.carillon.shard.Parcel.Purpose.Matching;
-import io.carillon.shard.Parcel.Purpose.Member;
-import io.carillon.shard.Parcel.Purpose.Retaining;
 import io.carillon.shard.Publication;
+import io.carillon.shard.ShardMessage.Purpose.Matching;
+import io.carillon.shard.ShardMessage.Purpose.Member;
+import io.carillon.shard.ShardMessage.Purpose.Retaining;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -92,7 +92,7 @@ final class PeerCodecTest {
                         true,
                         "p",
                         1L << 62,
-                        new Origin(1L << 50, 2, true),
+                        new PublishSequence(1L << 50, 2, true),
                         user);
         Publication plain = new Publication(MESSAGE, QoS.AT_MOST_ONCE, false, null);
         return Stream.of(

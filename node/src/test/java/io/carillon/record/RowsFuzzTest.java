@@ -69,8 +69,13 @@ class RowsFuzzTest {
                                 QUEUE,
                                 ChunkRows.encode(
                                         new QueueState(5, new long[] {7, 9}, new long[] {6, 7}))),
-                        seed(INBOUND, Rows.encode(new InboundRow(3, List.of(new Pick("f", -1))))),
-                        seed(ORIGIN, Rows.encode(new OriginRow(new TakenNumbers(9, 5), 1_000)))));
+                        seed(
+                                INBOUND,
+                                Rows.encode(
+                                        new InboundRow(3, List.of(new SelectedMember("f", -1))))),
+                        seed(
+                                ORIGIN,
+                                Rows.encode(new DeduplicationRow(new TakenNumbers(9, 5), 1_000)))));
     }
 
     /** One with each property that travels. */

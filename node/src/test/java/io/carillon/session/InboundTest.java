@@ -41,9 +41,9 @@ class InboundTest {
     @Test
     void aMessageIsNumberedRoutedAnsweredAndLetGo() {
         Exchange exchange = publish(7, false);
-        assertEquals(SessionBench.SESSION, exchange.origin().session());
-        assertEquals(1, exchange.origin().number());
-        assertFalse(exchange.origin().repeat());
+        assertEquals(SessionBench.SESSION, exchange.sequence().session());
+        assertEquals(1, exchange.sequence().number());
+        assertFalse(exchange.sequence().repeat());
         assertEquals(List.of(), bench.take());
         assertEquals(List.of("pubrec #7"), routed(exchange, ReasonCode.SUCCESS));
         assertEquals(List.of("pubcomp #7"), pubrel(7));
@@ -60,7 +60,7 @@ class InboundTest {
         assertNull(publish(7, true));
         assertEquals(List.of("pubrec #7"), bench.take());
         pubrel(7);
-        assertEquals(2, publish(7, false).origin().number());
+        assertEquals(2, publish(7, false).sequence().number());
     }
 
     /** [MQTT-4.6.0-3] */
@@ -84,7 +84,7 @@ class InboundTest {
                 List.of("pubrec #1 QUOTA_EXCEEDED"), routed(refused, ReasonCode.QUOTA_EXCEEDED));
         assertEquals(0, bench.session.inbound().open());
         Exchange again = publish(1, false);
-        assertEquals(2, again.origin().number());
+        assertEquals(2, again.sequence().number());
         assertEquals(List.of("pubrec #1"), routed(again, ReasonCode.SUCCESS));
     }
 
@@ -112,21 +112,21 @@ class InboundTest {
         routed(publish(2, false), ReasonCode.SUCCESS);
         bench.restart(true);
         Exchange again = publish(1, true);
-        assertEquals(1, again.origin().number());
-        assertTrue(again.origin().repeat());
+        assertEquals(1, again.sequence().number());
+        assertTrue(again.sequence().repeat());
         assertEquals(List.of("pubrec #1"), routed(again, ReasonCode.SUCCESS));
         assertEquals(List.of("pubcomp #2"), pubrel(2));
         assertEquals(List.of("pubcomp #1"), pubrel(1));
         bench.restart(false);
-        assertEquals(3, publish(1, false).origin().number());
+        assertEquals(3, publish(1, false).sequence().number());
     }
 
     /** What the crash took back is numbered as before, and may be there already. */
     @Test
     void aRepeatOfWhatTheStoreNeverSawIsMarked() {
         Exchange unknown = publish(1, true);
-        assertEquals(1, unknown.origin().number());
-        assertTrue(unknown.origin().repeat());
+        assertEquals(1, unknown.sequence().number());
+        assertTrue(unknown.sequence().repeat());
     }
 
     /** The client goes on with the next leader, and has yet to read PUBREC when it is cut off. */
@@ -135,9 +135,9 @@ class InboundTest {
         bench.session.restore(9);
         bench.session.restore(2, new InboundRow(8, List.of()));
         bench.session.restore(3, new InboundRow(9, List.of()));
-        assertEquals(9, publish(3, true).origin().number());
-        assertEquals(10, publish(4, false).origin().number());
-        assertEquals(8, publish(2, true).origin().number());
+        assertEquals(9, publish(3, true).sequence().number());
+        assertEquals(10, publish(4, false).sequence().number());
+        assertEquals(8, publish(2, true).sequence().number());
         assertEquals(List.of("received #4 as 10"), bench.takeRecords());
     }
 
@@ -149,9 +149,9 @@ class InboundTest {
         bench.session.restore(9);
         bench.session.restore(2, new InboundRow(8, List.of()));
         bench.session.restore(3, new InboundRow(9, List.of()));
-        assertEquals(10, publish(1, true).origin().number());
-        assertEquals(11, publish(2, true).origin().number());
-        assertTrue(publish(3, true).origin().repeat());
+        assertEquals(10, publish(1, true).sequence().number());
+        assertEquals(11, publish(2, true).sequence().number());
+        assertTrue(publish(3, true).sequence().repeat());
         assertEquals(
                 List.of(
                         "completed #2",

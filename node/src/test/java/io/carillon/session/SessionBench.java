@@ -192,7 +192,7 @@ final class SessionBench implements QueueStore, Effects {
     }
 
     @Override
-    public void dropped(Queued queued, Drops.Cause cause) {}
+    public void dropped(Queued queued, DropListener.Cause cause) {}
 
     @Override
     public void released(long number, long seq) {

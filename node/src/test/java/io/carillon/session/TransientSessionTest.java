@@ -21,7 +21,7 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.session.Drops.Cause;
+import io.carillon.session.DropListener.Cause;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -275,7 +275,7 @@ final class TransientSessionTest {
         TransientSession session = session(1);
         session.add(delivery("large", QoS.EXACTLY_ONCE));
         session.add(delivery("small", QoS.EXACTLY_ONCE));
-        session.unsendable(session.next(NOW).packetId(), Drops.Cause.TOO_LARGE);
+        session.unsendable(session.next(NOW).packetId(), DropListener.Cause.TOO_LARGE);
         assertEquals("2 small", next(session));
         assertEquals(List.of("TOO_LARGE large"), dropped);
     }

@@ -146,7 +146,7 @@ class ExactlyOncePublisherTest {
     }
 
     private void passSteadily() {
-        for (int i = 0; i <= Origins.STEADY_TICKS; i += 100) {
+        for (int i = 0; i <= DeduplicationTable.STEADY_TICKS; i += 100) {
             node.advanceSeconds(100);
         }
     }
@@ -159,7 +159,7 @@ class ExactlyOncePublisherTest {
         passSteadily();
         List<?> all = node.rows(Spaces.ORIGINS);
         assertFalse(all.isEmpty());
-        node.wall.setAhead(Duration.ofMillis(2 * Origins.WILL_KEPT_MILLIS));
+        node.wall.setAhead(Duration.ofMillis(2 * DeduplicationTable.WILL_KEPT_MILLIS));
         node.advanceSeconds(15);
         assertEquals(all.size(), node.rows(Spaces.ORIGINS).size());
     }
@@ -173,12 +173,12 @@ class ExactlyOncePublisherTest {
         TestClient.connect(node, "w", TestClient.Options.TRANSIENT.will("a", "bye", 0)).vanish();
         int all = node.rows(Spaces.ORIGINS).size();
         assertTrue(all >= 4, "rows " + all);
-        node.clock.advanceMillis(Origins.WILL_KEPT_MILLIS);
+        node.clock.advanceMillis(DeduplicationTable.WILL_KEPT_MILLIS);
         passSteadily();
         int sessions = node.rows(Spaces.ORIGINS).size();
         assertTrue(sessions > 0 && sessions < all, "rows " + sessions + " of " + all);
         node = node.crash();
-        node.clock.advanceMillis(Origins.SESSION_KEPT_MILLIS);
+        node.clock.advanceMillis(DeduplicationTable.SESSION_KEPT_MILLIS);
         passSteadily();
         assertEquals(List.of(), node.rows(Spaces.ORIGINS));
     }

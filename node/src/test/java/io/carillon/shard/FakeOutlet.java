@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that writes down what its shard says, and checks that the order is allowed. */
-final class FakeOutlet implements Outlet {
+final class FakeOutlet implements ClientChannel {
     @Nullable Attached attached;
     @Nullable ReasonCode refused;
     @Nullable ReasonCode closed;

@@ -17,12 +17,12 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.publish.NoPublisher;
-import io.carillon.record.Origin;
 import io.carillon.record.Principal;
+import io.carillon.record.PublishSequence;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
-import io.carillon.topic.LaneTargets;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
@@ -41,7 +41,7 @@ class LeadershipChangeTest {
     private final ManualClock clock = new ManualClock(0);
     private final ManualLoop loop = new ManualLoop("shard-0", clock);
     private final ManualLoop committer = new ManualLoop("log-0", clock);
-    private final TopicTrie trie = new TopicTrie(new Lanes(1, 1), new Wanted());
+    private final TopicTrie trie = new TopicTrie(new DeliveryLoops(1, 1), new Wanted());
     private final Others others = new Others();
     private final FickleLog log = new FickleLog(loop, committer);
     private final ShardMetrics metrics = new ShardMetrics();
@@ -99,7 +99,7 @@ class LeadershipChangeTest {
     }
 
     /** Other nodes, which answer when the test says so. */
-    private final class Others implements Announcements {
+    private final class Others implements RouteAnnouncer {
         private final List<Runnable> waiting = new ArrayList<>();
         boolean slow;
 
@@ -178,7 +178,7 @@ class LeadershipChangeTest {
 
     private @Nullable Targets found() {
         Match match = trie.match(TOPIC);
-        LaneTargets[] lanes = match.lanes();
+        LoopTargets[] lanes = match.lanes();
         return lanes.length == 0 ? null : lanes[0].targets();
     }
 
@@ -325,9 +325,12 @@ class LeadershipChangeTest {
         TestNode.TestReceipt receipt = new TestNode.TestReceipt();
         Publication publication =
                 TestNode.publication(TOPIC.name(), "x", QoS.EXACTLY_ONCE, false)
-                        .with(new Origin(7, 1, true));
-        Parcel.Order order = new Parcel.Order(-5, 1, 1);
-        shards.give(0, new Parcel(publication, new Parcel.Purpose.Member(group), order), receipt);
+                        .with(new PublishSequence(7, 1, true));
+        ShardMessage.Order order = new ShardMessage.Order(-5, 1, 1);
+        shards.give(
+                0,
+                new ShardMessage(publication, new ShardMessage.Purpose.Member(group), order),
+                receipt);
         run();
         return receipt.outcome();
     }
@@ -342,8 +345,11 @@ class LeadershipChangeTest {
                         "publisher",
                         attachment,
                         null);
-        Parcel.Order order = new Parcel.Order(-5, number, number);
-        shards.give(0, new Parcel(publication, new Parcel.Purpose.Matching(), order), receipt);
+        ShardMessage.Order order = new ShardMessage.Order(-5, number, number);
+        shards.give(
+                0,
+                new ShardMessage(publication, new ShardMessage.Purpose.Matching(), order),
+                receipt);
         run();
         return receipt.outcome();
     }
@@ -352,9 +358,9 @@ class LeadershipChangeTest {
         TestNode.TestReceipt receipt = new TestNode.TestReceipt();
         shards.give(
                 0,
-                new Parcel(
+                new ShardMessage(
                         TestNode.publication(TOPIC.name(), "x", QoS.AT_LEAST_ONCE, false),
-                        new Parcel.Purpose.Matching(),
+                        new ShardMessage.Purpose.Matching(),
                         null),
                 receipt);
         return receipt;

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An event loop's lane that only writes down what its transient sessions would get. */
-final class RecordingLane implements Lane {
+final class RecordingLane implements DeliveryLoop {
     final List<String> got = new ArrayList<>();
 
     @Override

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.Origin;
+import io.carillon.record.PublishSequence;
 import io.carillon.session.QueueLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -50,9 +50,9 @@ class RetainedOnceTest {
 
     @Test
     void aCopyOfANumberedMessageIsLate() {
-        retain("1", 5, new Origin(9, 1, false));
-        retain("2", 5, new Origin(9, 2, false));
-        retain("1", 5, new Origin(9, 1, false));
+        retain("1", 5, new PublishSequence(9, 1, false));
+        retain("2", 5, new PublishSequence(9, 2, false));
+        retain("1", 5, new PublishSequence(9, 1, false));
         assertEquals(List.of("2"), found());
     }
 
@@ -60,11 +60,11 @@ class RetainedOnceTest {
     @Test
     void aNumberedMessageIsNotLateForItsConnection() {
         retain("1", 6, null);
-        retain("2", 5, new Origin(9, 1, false));
+        retain("2", 5, new PublishSequence(9, 1, false));
         assertEquals(List.of("2"), found());
     }
 
-    private void retain(String payload, long attachment, @Nullable Origin origin) {
+    private void retain(String payload, long attachment, @Nullable PublishSequence sequence) {
         node.shards.retain(
                 new Publication(
                         TestNode.message("a", payload),
@@ -72,7 +72,7 @@ class RetainedOnceTest {
                         true,
                         "p",
                         attachment,
-                        origin),
+                        sequence),
                 outcomes::add);
         node.run();
     }

@@ -9,7 +9,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.session.Decision.Reason;
+import io.carillon.session.DropRecord.Reason;
 import io.carillon.session.QueueLimits;
 import java.util.List;
 import java.util.Objects;

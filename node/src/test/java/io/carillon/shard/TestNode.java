@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.SyncPolicy;
-import io.carillon.delivery.LocalWays;
+import io.carillon.delivery.LocalShardDelivery;
 import io.carillon.delivery.Router;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.ManualClock;
@@ -91,8 +91,8 @@ final class TestNode {
                         log,
                         _ -> store,
                         trie,
-                        Announcements.NONE,
-                        this::publisher,
+                        RouteAnnouncer.NONE,
+                        this::shardRouter,
                         null,
                         Rights.UNCHANGED,
                         time,
@@ -101,11 +101,11 @@ final class TestNode {
         CompletableFuture<Void> opened = shards.open();
         loops.forEach(ManualLoop::runUntilIdle);
         assertTrue(opened.isDone() && !opened.isCompletedExceptionally());
-        this.router = new Router(trie, List.of(lane), new LocalWays(1, shards));
+        this.router = new Router(trie, List.of(lane), new LocalShardDelivery(1, shards));
         shards.begin();
     }
 
-    private Publisher publisher() {
+    private ShardRouter shardRouter() {
         return router;
     }
 

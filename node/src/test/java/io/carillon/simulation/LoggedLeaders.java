@@ -4,7 +4,7 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.replication.raft.Generation;
+import io.carillon.cluster.replication.raft.GroupConfiguration;
 import io.carillon.cluster.replication.raft.LeaderListener;
 import java.util.List;
 import java.util.Set;
@@ -24,12 +24,12 @@ record LoggedLeaders(World world, SimNode node, LeaderListener to) implements Le
     }
 
     @Override
-    public void seated(ShardId shard, Generation generation) {
+    public void seated(ShardId shard, GroupConfiguration generation) {
         to.seated(shard, generation);
     }
 
     @Override
-    public void unseated(ShardId shard, Generation generation) {
+    public void unseated(ShardId shard, GroupConfiguration generation) {
         to.unseated(shard, generation);
     }
 }

@@ -10,15 +10,15 @@ import io.carillon.cluster.membership.MemberCard;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.Release;
 import io.carillon.cluster.ownership.DrainSettings;
-import io.carillon.cluster.ownership.founding.FoundingRules;
+import io.carillon.cluster.ownership.founding.BootstrapRules;
 import io.carillon.cluster.replication.raft.RaftHost;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.loop.ManualLoop;
 import io.carillon.node.cluster.ClusterCore;
+import io.carillon.node.cluster.ClusterServices;
 import io.carillon.node.cluster.CoreHost;
 import io.carillon.node.cluster.CoreSettings;
-import io.carillon.node.cluster.LooseEnds;
-import io.carillon.node.cluster.Meeting;
+import io.carillon.node.cluster.LateBindings;
 import io.carillon.record.ShardRecord;
 import io.carillon.storage.memory.MemoryStore;
 import java.net.InetSocketAddress;
@@ -49,7 +49,7 @@ final class Running {
         for (int i = 0; i < NodeSettings.SHARD_LOOPS; i++) {
             shardLoops.add(new ManualLoop("shard-" + node.number + "-" + i, world.clock));
         }
-        LooseEnds ends = new LooseEnds(id);
+        LateBindings ends = new LateBindings(id);
         log =
                 RaftLog.on(
                         new RaftHost(
@@ -91,8 +91,8 @@ final class Running {
                         "");
         members = new Members(loop, world.clock, card);
         serving = new Serving(world, core, log, loop, shardLoops);
-        Meeting meeting =
-                new Meeting(
+        ClusterServices services =
+                new ClusterServices(
                         members,
                         (address, found) ->
                                 found.accept(new InetSocketAddress(address.host(), address.port())),
@@ -101,7 +101,7 @@ final class Running {
                         node::readiness,
                         serving::sendAway,
                         serving::messagesMissed);
-        loop.execute(() -> core.meet(meeting));
+        loop.execute(() -> core.meet(services));
     }
 
     private static CoreSettings settings(NodeId id, Incarnation incarnation) {
@@ -110,7 +110,7 @@ final class Running {
                 incarnation.disk(),
                 "",
                 Long.MIN_VALUE | incarnation.random() * 31 + incarnation.boot(),
-                new FoundingRules("sim", Simulation.NODES, NodeSettings.SHARDS, 3, Set.of()),
+                new BootstrapRules("sim", Simulation.NODES, NodeSettings.SHARDS, 3, Set.of()),
                 DrainSettings.DEFAULT,
                 NodeSettings.CONNECT_MILLIS,
                 NodeSettings.GRACE_MILLIS,

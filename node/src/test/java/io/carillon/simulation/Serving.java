@@ -7,23 +7,23 @@ import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.AnonymousPolicy;
 import io.carillon.delivery.Router;
-import io.carillon.delivery.Ways;
+import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.Broker;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.ListenerInfo;
-import io.carillon.net.lane.IoLane;
-import io.carillon.net.lane.IoLanes;
-import io.carillon.net.lane.LaneMemory;
+import io.carillon.net.lane.EventLoopDeliveries;
+import io.carillon.net.lane.EventLoopDelivery;
+import io.carillon.net.lane.LoopMemory;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.record.ShardRecord;
-import io.carillon.shard.Lane;
-import io.carillon.shard.Publisher;
+import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.RetainedSource;
 import io.carillon.shard.Rights;
 import io.carillon.shard.ShardMetrics;
+import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -52,15 +52,15 @@ final class Serving {
             ManualLoop loop,
             List<ManualLoop> shardLoops) {
         eventLoop = EmbeddedChannel.builder().ticker(world.ticker).build();
-        IoLanes lanes =
-                new IoLanes(
+        EventLoopDeliveries lanes =
+                new EventLoopDeliveries(
                         List.of(
-                                new IoLane(
+                                new EventLoopDelivery(
                                         0,
                                         eventLoop.eventLoop(),
                                         1 << 20,
-                                        new LaneMemory(1 << 24, Long.MAX_VALUE, Long.MAX_VALUE))));
-        AtomicReference<Publisher> publisher = new AtomicReference<>();
+                                        new LoopMemory(1 << 24, Long.MAX_VALUE, Long.MAX_VALUE))));
+        AtomicReference<ShardRouter> publisher = new AtomicReference<>();
         AtomicReference<Shards> all = new AtomicReference<>();
         RetainedSource retained = core.retained(all::get);
         TopicTrie trie = core.routes().trie();
@@ -80,13 +80,13 @@ final class Serving {
                         NodeSettings.shards(),
                         new ShardMetrics());
         all.set(shards);
-        List<Lane> eventLoops =
+        List<DeliveryLoop> eventLoops =
                 core.once(lanes.lanes().stream().map(this::fromOtherLoops).toList());
-        AtomicReference<Ways> ways = new AtomicReference<>();
+        AtomicReference<ShardDelivery> ways = new AtomicReference<>();
         loop.execute(() -> ways.set(core.serve(shards, eventLoops, publisher::get)));
         loop.runUntilIdle();
         Router router = new Router(trie, eventLoops, ways.get());
-        publisher.set(core.publisher(router));
+        publisher.set(core.shardRouter(router));
         connections =
                 new ConnectionFactory(
                         new Broker(
@@ -106,7 +106,7 @@ final class Serving {
     }
 
     /** The event loop takes what comes from elsewhere when it has its turn. */
-    private Lane fromOtherLoops(Lane lane) {
+    private DeliveryLoop fromOtherLoops(DeliveryLoop lane) {
         return (publication, targets, receipt) -> {
             if (insideIo) {
                 lane.handOut(publication, targets, receipt);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Subscriptions as people are told of them. */
 final class DirectoryTest {
     private final TopicTrie trie =
-            new TopicTrie(new Lanes(1, 1), FilterListener.NONE); // of a node with peers
+            new TopicTrie(new DeliveryLoops(1, 1), FilterListener.NONE); // of a node with peers
     private final TestSubscriber a = new TestSubscriber(0, "a");
     private final TestSubscriber b = new TestSubscriber(1, "b");
 
@@ -36,7 +36,7 @@ final class DirectoryTest {
 
     @Test
     void leavesOutWhatOthersWant() {
-        StandIn elsewhere = new StandIn(3, "node-2") {};
+        RemoteSubscribers elsewhere = new RemoteSubscribers(3, "node-2") {};
         trie.route(elsewhere, TopicFilter.of("x"));
         trie.route(elsewhere, TopicFilter.of("$share/g/x"));
         trie.subscribe(a, to("x"));

@@ -25,13 +25,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a trie with peers tells of its parties, while stand-ins come and go beside them. */
 class PartyTest {
-    private static final Lanes LANES = new Lanes(2, 2);
+    private static final DeliveryLoops LANES = new DeliveryLoops(2, 2);
     private static final String[] FILTERS = {
         "a", "a/+", "b/#", "a/b", "$share/g/a", "$share/h/a", "$share/g/b/#"
     };
 
     /** Stands for somebody. */
-    private static final class Somebody extends StandIn {
+    private static final class Somebody extends RemoteSubscribers {
         Somebody(int lane) {
             super(lane, "stand-in " + lane);
         }
@@ -80,7 +80,7 @@ class PartyTest {
         System.out.println("PartyTest seed " + seed);
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         List<TestSubscriber> subscribers = new ArrayList<>();
-        List<StandIn> standIns = new ArrayList<>();
+        List<RemoteSubscribers> standIns = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             subscribers.add(new TestSubscriber(i % 4, "client" + i));
         }
@@ -92,7 +92,7 @@ class PartyTest {
         for (int step = 0; step < 5_000; step++) {
             String filter = FILTERS[random.nextInt(FILTERS.length)];
             TestSubscriber subscriber = subscribers.get(random.nextInt(subscribers.size()));
-            StandIn standIn = standIns.get(random.nextInt(standIns.size()));
+            RemoteSubscribers remote = standIns.get(random.nextInt(standIns.size()));
             switch (random.nextInt(6)) {
                 case 0, 1 -> {
                     trie.subscribe(subscriber, TestSubscriber.to(filter));
@@ -103,15 +103,15 @@ class PartyTest {
                     assertEquals(known, trie.unsubscribe(subscriber, TopicFilter.of(filter)));
                 }
                 case 3 -> {
-                    boolean isNew = routes.add(standIn + filter);
-                    assertEquals(isNew, trie.route(standIn, TopicFilter.of(filter)));
+                    boolean isNew = routes.add(remote + filter);
+                    assertEquals(isNew, trie.route(remote, TopicFilter.of(filter)));
                 }
                 case 4 -> {
-                    boolean known = routes.remove(standIn + filter);
-                    assertEquals(known, trie.unroute(standIn, TopicFilter.of(filter)));
+                    boolean known = routes.remove(remote + filter);
+                    assertEquals(known, trie.unroute(remote, TopicFilter.of(filter)));
                 }
                 default -> {
-                    if (LANES.kind(subscriber.lane()) == Lanes.Kind.SHARD) {
+                    if (LANES.kind(subscriber.lane()) == DeliveryLoops.Kind.SHARD) {
                         subscriber.online(!subscriber.online());
                         trie.onlineChanged(subscriber, subscriptions(model, subscriber));
                     }
@@ -162,16 +162,16 @@ class PartyTest {
     /** Whatever matches, a stand-in is there once, takes all, and costs nothing to merge. */
     @Test
     void standInIsInMatchOnce() {
-        StandIn standIn = new Somebody(LANES.peerLane(0));
-        trie.route(standIn, TopicFilter.of("a/b"));
-        Target one = Objects.requireNonNull(trie.match(Topic.of("a/b")).find(standIn));
-        trie.route(standIn, TopicFilter.of("a/+"));
-        trie.route(standIn, TopicFilter.of("#"));
+        RemoteSubscribers remote = new Somebody(LANES.peerLane(0));
+        trie.route(remote, TopicFilter.of("a/b"));
+        Target one = Objects.requireNonNull(trie.match(Topic.of("a/b")).find(remote));
+        trie.route(remote, TopicFilter.of("a/+"));
+        trie.route(remote, TopicFilter.of("#"));
         Match match = trie.match(Topic.of("a/b"));
         assertEquals(1, match.targetCount());
-        assertSame(one, match.find(standIn));
+        assertSame(one, match.find(remote));
         assertEquals(QoS.EXACTLY_ONCE, one.qos());
         assertTrue(one.retainAsPublished());
-        assertSame(one, one.forPublisher(standIn.clientId()));
+        assertSame(one, one.forPublisher(remote.clientId()));
     }
 }

@@ -16,18 +16,18 @@ import org.junit.jupiter.api.Test;
 /** Shared subscriptions with members on several nodes. */
 class SpreadGroupTest {
     private static final TopicFilter FILTER = TopicFilter.of("$share/g/jobs");
-    private static final Lanes LANES = new Lanes(2, 2);
+    private static final DeliveryLoops LANES = new DeliveryLoops(2, 2);
 
     private final TopicTrie trie = new TopicTrie(LANES, FilterListener.NONE);
 
-    private static final class Somebody extends StandIn {
+    private static final class Somebody extends RemoteSubscribers {
         Somebody(int lane, String name) {
             super(lane, name);
         }
     }
 
-    private final StandIn node = new Somebody(LANES.peerLane(0), "node");
-    private final StandIn shard = new Somebody(LANES.farLane(1), "shard");
+    private final RemoteSubscribers node = new Somebody(LANES.peerLane(0), "node");
+    private final RemoteSubscribers shard = new Somebody(LANES.farLane(1), "shard");
 
     private TestSubscriber join(int lane, String client) {
         TestSubscriber member = new TestSubscriber(lane, client);
@@ -127,13 +127,14 @@ class SpreadGroupTest {
         TestSubscriber dora = join(LANES.shardLane(0), "dora");
         disconnect(carl);
         for (int i = 0; i < 5; i++) {
-            assertEquals("anna", pickHere(Lanes.TRANSIENTS));
-            assertEquals("dora", pickHere(Lanes.partyOf(0)));
-            assertNull(pickHere(Lanes.partyOf(1)));
+            assertEquals("anna", pickHere(DeliveryLoops.TRANSIENTS));
+            assertEquals("dora", pickHere(DeliveryLoops.partyOf(0)));
+            assertNull(pickHere(DeliveryLoops.partyOf(1)));
         }
         disconnect(dora);
-        assertNotNull(pickHere(Lanes.partyOf(0)), "offline rather than nobody");
-        assertNull(trie.pickHere(TopicFilter.of("$share/other/jobs"), Lanes.TRANSIENTS, null));
+        assertNotNull(pickHere(DeliveryLoops.partyOf(0)), "offline rather than nobody");
+        assertNull(
+                trie.pickHere(TopicFilter.of("$share/other/jobs"), DeliveryLoops.TRANSIENTS, null));
     }
 
     private @Nullable String pickHere(int party) {

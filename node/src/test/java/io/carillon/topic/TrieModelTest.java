@@ -128,7 +128,7 @@ class TrieModelTest {
         matching.forEach((s, all) -> expected.put(s.clientId(), describe(all)));
 
         Map<String, String> actual = new TreeMap<>();
-        for (LaneTargets lane : match.lanes()) {
+        for (LoopTargets lane : match.lanes()) {
             assertTrue(lane.targets().size() > 0);
             lane.targets()
                     .forEach(

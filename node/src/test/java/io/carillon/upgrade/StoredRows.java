@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.carillon.ban.Ban;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
-import io.carillon.cluster.ownership.founding.FoundingBytes;
-import io.carillon.cluster.replication.raft.Generation;
+import io.carillon.cluster.ownership.founding.BootstrapCodec;
+import io.carillon.cluster.replication.raft.GroupConfiguration;
 import io.carillon.cluster.replication.raft.StoredReplica;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.record.ChunkRows;
@@ -106,7 +106,7 @@ public final class StoredRows implements AutoCloseable {
     }
 
     /** The voters that a shard has as far as the node knows, which has to be one of them. */
-    Generation generation(String node, int shard) {
+    GroupConfiguration generation(String node, int shard) {
         StoredReplica replica = StoredReplica.read(store, new NodeId(node), new ShardId(shard));
         return Objects.requireNonNull(replica, () -> node + " has no replica of " + shard)
                 .generation();
@@ -133,7 +133,7 @@ public final class StoredRows implements AutoCloseable {
             case "retained" -> Rows.decodeRetained(value);
             case "retained-totals" -> Rows.decodeTotals(value);
             case "node" -> text(key, 0).startsWith("ban/") ? Ban.parse(value) : value;
-            case "cluster" -> FoundingBytes.decode(value);
+            case "cluster" -> BootstrapCodec.decode(value);
             // No records, or none that others see.
             case "retained-expiries", "log", "raft" -> value;
             default -> throw new AssertionError("say here how rows of " + space + " are read");

@@ -3,7 +3,7 @@ package io.carillon.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.replication.raft.Generation;
+import io.carillon.cluster.replication.raft.GroupConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +53,7 @@ final class StoredRowsTest {
         }
     }
 
-    private static String describe(Generation generation) {
+    private static String describe(GroupConfiguration generation) {
         List<String> voters =
                 generation.voters().stream()
                         .map(Voter::node)

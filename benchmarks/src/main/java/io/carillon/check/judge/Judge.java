@@ -29,12 +29,12 @@ public final class Judge {
     private final Map<String, Long> events = new TreeMap<>();
 
     private Judge() {
-        rule(findings -> new Kept(messages, filters, findings));
+        rule(findings -> new DurableDeliveryRule(messages, filters, findings));
         rule(findings -> new Once(messages, findings));
         rule(findings -> new Order(messages, findings));
         rule(findings -> new OneConnection(messages, calm, findings));
         rule(SessionPresent::new);
-        rule(findings -> new Heard(messages, filters, calm, findings));
+        rule(findings -> new TransientDeliveryRule(messages, filters, calm, findings));
         rule(findings -> new Retained(messages, findings));
         rule(findings -> new WillsFired(messages, calm, findings));
         rule(findings -> new Shared(messages, filters, calm, findings));

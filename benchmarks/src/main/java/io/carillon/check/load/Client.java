@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One client id: keeps being connected somewhere, moves, leaves and comes back as its plan says.
- * What it says while connected is in {@link Exchange} and {@link Wishes}. On the stage's loop.
+ * What it says while connected is in {@link Exchange} and {@link Subscriptions}. On the stage's
+ * loop.
  */
-final class Client implements Line.Owner {
+final class Client implements BrokerConnection.Owner {
     private static final long SESSION_EXPIRY_SECONDS = 86_400;
     private static final int ACCEPT_MILLIS = 8_000;
     private static final int GOODBYE_MILLIS = 1_500;
@@ -38,13 +39,13 @@ final class Client implements Line.Owner {
     private final Stage stage;
     private final RandomGenerator random;
     private final Exchange exchange;
-    private final Wishes wishes;
+    private final Subscriptions subscriptions;
 
     /** How a connection will have ended that this client is about to end. */
-    private final Map<Line, Ending> endings = new HashMap<>();
+    private final Map<BrokerConnection, Ending> endings = new HashMap<>();
 
-    private @Nullable Line opening;
-    private @Nullable Line current;
+    private @Nullable BrokerConnection opening;
+    private @Nullable BrokerConnection current;
     private boolean away = true;
 
     Client(Plan plan, Stage stage, RandomGenerator random) {
@@ -52,7 +53,7 @@ final class Client implements Line.Owner {
         this.stage = stage;
         this.random = random;
         this.exchange = new Exchange(plan, stage);
-        this.wishes = new Wishes(plan, stage);
+        this.subscriptions = new Subscriptions(plan, stage);
     }
 
     Plan plan() {
@@ -60,7 +61,7 @@ final class Client implements Line.Owner {
     }
 
     boolean isIn() {
-        return current != null && opening == null && wishes.granted();
+        return current != null && opening == null && subscriptions.granted();
     }
 
     /** True if it waits for no answer to a message. */
@@ -81,13 +82,13 @@ final class Client implements Line.Owner {
     }
 
     private void dial() {
-        Line line = stage.open(this, stage.brokers().any(random), plan.version());
-        opening = line;
+        BrokerConnection connection = stage.open(this, stage.brokers().any(random), plan.version());
+        opening = connection;
         stage.in(
                 ACCEPT_MILLIS,
                 () -> {
-                    if (line.equals(opening)) {
-                        end(line, Ending.SILENT);
+                    if (connection.equals(opening)) {
+                        end(connection, Ending.SILENT);
                     }
                 });
     }
@@ -101,15 +102,15 @@ final class Client implements Line.Owner {
 
     /** Says goodbye, and comes back if it is to. */
     void goodbye(boolean forGood) {
-        Line line = leave(forGood);
-        if (line != null) {
-            line.send(new Disconnect(ReasonCode.SUCCESS, null));
-            endings.put(line, Ending.GOODBYE);
+        BrokerConnection connection = leave(forGood);
+        if (connection != null) {
+            connection.send(new Disconnect(ReasonCode.SUCCESS, null));
+            endings.put(connection, Ending.GOODBYE);
             stage.in(
                     GOODBYE_MILLIS,
                     () -> {
-                        if (endings.containsKey(line)) {
-                            end(line, Ending.GOODBYE_UNHEARD);
+                        if (endings.containsKey(connection)) {
+                            end(connection, Ending.GOODBYE_UNHEARD);
                         }
                     });
         }
@@ -117,15 +118,15 @@ final class Client implements Line.Owner {
 
     /** Closes the connection without a word, and comes back. */
     void drop() {
-        Line line = leave(false);
-        if (line != null) {
-            end(line, Ending.DROPPED);
+        BrokerConnection connection = leave(false);
+        if (connection != null) {
+            end(connection, Ending.DROPPED);
         }
     }
 
-    private @Nullable Line leave(boolean forGood) {
-        Line line = current;
-        if (line == null || opening != null) {
+    private @Nullable BrokerConnection leave(boolean forGood) {
+        BrokerConnection connection = current;
+        if (connection == null || opening != null) {
             away |= forGood;
             return null;
         }
@@ -134,56 +135,56 @@ final class Client implements Line.Owner {
         if (!forGood) {
             stage.in(random.nextInt(AWAY_MILLIS_MAX), this::come);
         }
-        return line;
+        return connection;
     }
 
     /** Does not read for that long. */
     void stall(int millis) {
-        Line line = current;
-        if (line != null) {
-            line.reading(false);
-            stage.in(millis, () -> line.reading(true));
+        BrokerConnection connection = current;
+        if (connection != null) {
+            connection.reading(false);
+            stage.in(millis, () -> connection.reading(true));
         }
     }
 
     /** Takes back one of its subscriptions, or makes it again. */
     void change() {
-        Line line = current;
-        if (line != null && opening == null) {
-            wishes.change(line, random);
+        BrokerConnection connection = current;
+        if (connection != null && opening == null) {
+            subscriptions.change(connection, random);
         }
     }
 
     void publish() {
-        Line line = current;
-        if (line != null) {
-            exchange.publish(line, random);
+        BrokerConnection connection = current;
+        if (connection != null) {
+            exchange.publish(connection, random);
         }
     }
 
     /** Asks whether the broker is there; if it has said nothing for long, goes elsewhere. */
     void ping(long silentNanosMax) {
-        Line line = current;
-        if (line != null) {
-            if (System.nanoTime() - line.heardNanos() > silentNanosMax) {
-                end(line, Ending.SILENT);
+        BrokerConnection connection = current;
+        if (connection != null) {
+            if (System.nanoTime() - connection.heardNanos() > silentNanosMax) {
+                end(connection, Ending.SILENT);
             } else {
-                line.send(new Pingreq());
+                connection.send(new Pingreq());
             }
         }
     }
 
-    private void end(Line line, Ending how) {
-        if (line.isOpen()) {
-            endings.put(line, how);
-            line.close();
+    private void end(BrokerConnection connection, Ending how) {
+        if (connection.isOpen()) {
+            endings.put(connection, how);
+            connection.close();
         }
     }
 
     @Override
-    public void opened(Line line) {
-        if (!line.equals(opening)) {
-            line.close();
+    public void opened(BrokerConnection connection) {
+        if (!connection.equals(opening)) {
+            connection.close();
             return;
         }
         // A session that is not to outlive the connection isn't to come from an earlier one either.
@@ -192,19 +193,19 @@ final class Client implements Line.Owner {
                 new Event.Asked(
                         stage.nanos(),
                         plan.id(),
-                        line.number(),
-                        line.node(),
+                        connection.number(),
+                        connection.node(),
                         plan.durable(),
                         clean,
                         plan.will()));
         ConnectProperties usual = ConnectProperties.DEFAULT;
-        line.send(
+        connection.send(
                 new Connect(
                         plan.version(),
                         plan.id(),
                         clean,
                         0,
-                        plan.will() ? will(line) : null,
+                        plan.will() ? will(connection) : null,
                         null,
                         null,
                         new ConnectProperties(
@@ -219,41 +220,41 @@ final class Client implements Line.Owner {
                                 UserProperties.NONE)));
     }
 
-    private Will will(Line line) {
+    private Will will(BrokerConnection connection) {
         Topic topic = Topic.of(Topics.will(stage.run(), plan.id()));
-        byte[] payload = new Payload(true, line.number()).bytes(stage.run());
+        byte[] payload = new Payload(true, connection.number()).bytes(stage.run());
         return new Will(Message.of(topic, payload), QoS.EXACTLY_ONCE, false, 0, -1);
     }
 
     @Override
-    public void received(Line line, Packet packet) {
-        if (line.equals(opening) && packet instanceof Connack connack) {
-            connack(line, connack);
-        } else if (line.equals(current)) {
+    public void received(BrokerConnection connection, Packet packet) {
+        if (connection.equals(opening) && packet instanceof Connack connack) {
+            connack(connection, connack);
+        } else if (connection.equals(current)) {
             switch (packet) {
-                case Suback suback -> wishes.suback(line, suback);
-                case Unsuback unsuback -> wishes.unsuback(line, unsuback);
-                default -> exchange.received(line, packet);
+                case Suback suback -> subscriptions.suback(connection, suback);
+                case Unsuback unsuback -> subscriptions.unsuback(connection, unsuback);
+                default -> exchange.received(connection, packet);
             }
-        } else if (!endings.containsKey(line)) {
-            exchange.strayed(line, packet);
+        } else if (!endings.containsKey(connection)) {
+            exchange.strayed(connection, packet);
         }
     }
 
-    private void connack(Line line, Connack connack) {
+    private void connack(BrokerConnection connection, Connack connack) {
         if (connack.reason() != ReasonCode.SUCCESS) {
-            line.close();
+            connection.close();
             return;
         }
-        Line former = current;
+        BrokerConnection former = current;
         opening = null;
-        current = line;
+        current = connection;
         stage.record(
                 new Event.Accepted(
-                        stage.nanos(), plan.id(), line.number(), connack.sessionPresent()));
+                        stage.nanos(), plan.id(), connection.number(), connack.sessionPresent()));
         boolean resumed = plan.durable() && connack.sessionPresent();
-        exchange.begin(line, resumed, connack.properties().receiveMaximum());
-        wishes.begin(line, resumed);
+        exchange.begin(connection, resumed, connack.properties().receiveMaximum());
+        subscriptions.begin(connection, resumed);
         if (former != null) {
             exchange.probe(former);
             stage.in(FORMER_MILLIS, () -> end(former, Ending.LEFT_OPEN));
@@ -261,17 +262,17 @@ final class Client implements Line.Owner {
     }
 
     @Override
-    public void closed(Line line) {
-        Ending how = endings.remove(line);
+    public void closed(BrokerConnection connection) {
+        Ending how = endings.remove(connection);
         stage.record(
                 new Event.Ended(
                         stage.nanos(),
                         plan.id(),
-                        line.number(),
+                        connection.number(),
                         how == null ? Ending.CLOSED : how));
-        boolean wasOpening = line.equals(opening);
+        boolean wasOpening = connection.equals(opening);
         opening = wasOpening ? null : opening;
-        current = line.equals(current) ? null : current;
+        current = connection.equals(current) ? null : current;
         if (current == null && opening == null && !away) {
             stage.in(random.nextInt(RETRY_MILLIS_MIN, RETRY_MILLIS_MAX), this::retry);
         }

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * more under each client id, with a clean start and a session that ends with its connection. On the
  * stage's loop.
  */
-public final class Drain implements Line.Owner {
+public final class Drain implements BrokerConnection.Owner {
     private static final int PATIENCE_SECONDS = 120;
     private static final int RETRY_MILLIS = 200;
 
@@ -81,8 +81,8 @@ public final class Drain implements Line.Owner {
     }
 
     @Override
-    public void opened(Line line) {
-        line.send(
+    public void opened(BrokerConnection connection) {
+        connection.send(
                 new Connect(
                         MqttVersion.V5,
                         ids.element(),
@@ -95,32 +95,32 @@ public final class Drain implements Line.Owner {
     }
 
     @Override
-    public void received(Line line, Packet packet) {
+    public void received(BrokerConnection connection, Packet packet) {
         switch (packet) {
-            case Connack connack when connack.reason() == ReasonCode.SUCCESS -> goOn(line);
-            case Connack _ -> line.close();
+            case Connack connack when connack.reason() == ReasonCode.SUCCESS -> goOn(connection);
+            case Connack _ -> connection.close();
             case Puback ack when !ack.reason().isError() -> {
                 retained.remove();
-                goOn(line);
+                goOn(connection);
             }
-            case Puback _ -> line.close();
+            case Puback _ -> connection.close();
             default -> {}
         }
     }
 
     /** One retained message at a time, then goodbye. */
-    private void goOn(Line line) {
+    private void goOn(BrokerConnection connection) {
         if (retained.isEmpty()) {
             ids.remove();
-            line.send(new Disconnect(ReasonCode.SUCCESS, null));
+            connection.send(new Disconnect(ReasonCode.SUCCESS, null));
         } else {
             Message nothing = Message.of(Topic.of(retained.element()), new byte[0]);
-            line.send(new Publish(nothing, QoS.AT_LEAST_ONCE, true, false, ++lastId));
+            connection.send(new Publish(nothing, QoS.AT_LEAST_ONCE, true, false, ++lastId));
         }
     }
 
     @Override
-    public void closed(Line line) {
+    public void closed(BrokerConnection connection) {
         stage.in(RETRY_MILLIS, this::next);
     }
 }

@@ -39,28 +39,28 @@ final class Exchange {
     }
 
     /** The client is let in; with its session, what is open is sent again before anything else. */
-    void begin(Line line, boolean resumed, int receiveMaximum) {
+    void begin(BrokerConnection connection, boolean resumed, int receiveMaximum) {
         window = Math.min(WINDOW, receiveMaximum);
         if (!resumed) {
             book.clear();
         }
         for (Book.Outgoing each : book.open()) {
             if (!each.received()) {
-                recordSent(line, each.message(), each.packet(), true);
+                recordSent(connection, each.message(), each.packet(), true);
             }
-            line.send(each.again());
+            connection.send(each.again());
         }
     }
 
     /** Sends the next message, unless too many are on their way. */
-    void publish(Line line, RandomGenerator random) {
+    void publish(BrokerConnection connection, RandomGenerator random) {
         if (book.size() < window) {
             String topic = plan.topics().get(turn++ % plan.topics().size());
-            publish(line, topic, QoS.of(random.nextInt(3)), plan.retain());
+            publish(connection, topic, QoS.of(random.nextInt(3)), plan.retain());
         }
     }
 
-    private void publish(Line line, String topic, QoS qos, boolean retain) {
+    private void publish(BrokerConnection connection, String topic, QoS qos, boolean retain) {
         int number = stage.nextMessage();
         byte[] payload = new Payload(false, number).bytes(stage.run());
         int packetId = qos.acknowledged() ? book.nextId() : 0;
@@ -71,12 +71,12 @@ final class Exchange {
         if (qos.acknowledged()) {
             book.sent(number, packet);
         }
-        recordSent(line, number, packet, false);
-        line.send(packet);
+        recordSent(connection, number, packet, false);
+        connection.send(packet);
     }
 
     /** Says something over a connection after which another one has been accepted. */
-    void probe(Line former) {
+    void probe(BrokerConnection former) {
         int number = stage.nextMessage();
         Topic topic = Topic.of(Topics.probe(stage.run(), plan.id()));
         Publish packet =
@@ -92,16 +92,17 @@ final class Exchange {
     }
 
     /** The last message over a connection that should be closed. */
-    private record Probe(Line line, int message) {}
+    private record Probe(BrokerConnection connection, int message) {}
 
     private @Nullable Probe probe;
 
-    private void recordSent(Line line, int number, Publish packet, boolean again) {
+    private void recordSent(
+            BrokerConnection connection, int number, Publish packet, boolean again) {
         stage.record(
                 new Event.Sent(
                         stage.nanos(),
                         plan.id(),
-                        line.number(),
+                        connection.number(),
                         number,
                         packet.message().topic().name(),
                         packet.qos().level(),
@@ -110,15 +111,15 @@ final class Exchange {
     }
 
     /** A packet on the connection of now. */
-    void received(Line line, Packet packet) {
+    void received(BrokerConnection connection, Packet packet) {
         switch (packet) {
-            case Publish publish -> publish(line, publish);
-            case Puback ack -> answered(line, ack.packetId(), ack.reason(), true);
-            case Pubrec ack -> pubrec(line, ack);
+            case Publish publish -> publish(connection, publish);
+            case Puback ack -> answered(connection, ack.packetId(), ack.reason(), true);
+            case Pubrec ack -> pubrec(connection, ack);
             case Pubcomp ack -> book.done(ack.packetId());
             case Pubrel rel -> {
                 book.release(rel.packetId());
-                line.send(new Pubcomp(rel.packetId()));
+                connection.send(new Pubcomp(rel.packetId()));
             }
             default -> {
                 // PINGRESP, and DISCONNECT, which the end of the connection follows.
@@ -126,21 +127,22 @@ final class Exchange {
         }
     }
 
-    private void pubrec(Line line, Pubrec ack) {
+    private void pubrec(BrokerConnection connection, Pubrec ack) {
         Book.Outgoing outgoing = book.get(ack.packetId());
         if (outgoing == null) {
-            line.send(new Pubrel(ack.packetId(), ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
+            connection.send(new Pubrel(ack.packetId(), ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
             return;
         }
         if (!outgoing.received()) {
-            answered(line, ack.packetId(), ack.reason(), false);
+            answered(connection, ack.packetId(), ack.reason(), false);
         }
         if (!ack.reason().isError()) {
-            line.send(new Pubrel(ack.packetId()));
+            connection.send(new Pubrel(ack.packetId()));
         }
     }
 
-    private void answered(Line line, int packetId, ReasonCode reason, boolean last) {
+    private void answered(
+            BrokerConnection connection, int packetId, ReasonCode reason, boolean last) {
         Book.Outgoing outgoing = book.get(packetId);
         if (outgoing == null) {
             return;
@@ -150,11 +152,11 @@ final class Exchange {
                     new Event.Refused(
                             stage.nanos(),
                             plan.id(),
-                            line.number(),
+                            connection.number(),
                             outgoing.message(),
                             reason.name()));
         } else {
-            recordAcknowledged(line, outgoing.message());
+            recordAcknowledged(connection, outgoing.message());
         }
         if (last || reason.isError()) {
             book.done(packetId);
@@ -163,32 +165,34 @@ final class Exchange {
         }
     }
 
-    private void recordAcknowledged(Line line, int message) {
+    private void recordAcknowledged(BrokerConnection connection, int message) {
         stage.countAcknowledged();
-        stage.record(new Event.Acknowledged(stage.nanos(), plan.id(), line.number(), message));
+        stage.record(
+                new Event.Acknowledged(stage.nanos(), plan.id(), connection.number(), message));
     }
 
-    private void publish(Line line, Publish publish) {
+    private void publish(BrokerConnection connection, Publish publish) {
         boolean fresh = publish.qos() != QoS.EXACTLY_ONCE || book.take(publish.packetId());
         Payload payload = Payload.of(publish.message().payload(), stage.run());
         if (fresh && payload != null) {
             stage.countDelivered();
-            stage.record(delivered(line, publish, payload));
+            stage.record(delivered(connection, publish, payload));
         }
         switch (publish.qos()) {
             case AT_MOST_ONCE -> {}
-            case AT_LEAST_ONCE -> line.send(new Puback(publish.packetId()));
-            case EXACTLY_ONCE -> line.send(new Pubrec(publish.packetId()));
+            case AT_LEAST_ONCE -> connection.send(new Puback(publish.packetId()));
+            case EXACTLY_ONCE -> connection.send(new Pubrec(publish.packetId()));
         }
     }
 
-    private Event delivered(Line line, Publish publish, Payload payload) {
+    private Event delivered(BrokerConnection connection, Publish publish, Payload payload) {
         return payload.will()
-                ? new Event.WillDelivered(stage.nanos(), plan.id(), line.number(), payload.number())
+                ? new Event.WillDelivered(
+                        stage.nanos(), plan.id(), connection.number(), payload.number())
                 : new Event.Delivered(
                         stage.nanos(),
                         plan.id(),
-                        line.number(),
+                        connection.number(),
                         payload.number(),
                         publish.message().topic().name(),
                         publish.qos().level(),
@@ -197,7 +201,7 @@ final class Exchange {
     }
 
     /** A packet on a connection after which another one has been accepted. */
-    void strayed(Line line, Packet packet) {
+    void strayed(BrokerConnection connection, Packet packet) {
         Probe open = probe;
         if (packet instanceof Publish publish) {
             Payload payload = Payload.of(publish.message().payload(), stage.run());
@@ -206,16 +210,16 @@ final class Exchange {
                         new Event.Strayed(
                                 stage.nanos(),
                                 plan.id(),
-                                line.number(),
+                                connection.number(),
                                 payload.number(),
                                 publish.qos().level()));
             }
         } else if (packet instanceof Puback ack
                 && open != null
-                && open.line().equals(line)
+                && open.connection().equals(connection)
                 && ack.packetId() == Book.MESSAGE_ID_MAX + 1
                 && !ack.reason().isError()) {
-            recordAcknowledged(line, open.message());
+            recordAcknowledged(connection, open.message());
         }
     }
 }

@@ -120,22 +120,22 @@ public final class Stage implements AutoCloseable {
     }
 
     /** Begins to connect; the owner hears how it goes. */
-    Line open(Line.Owner owner, int node, MqttVersion version) {
-        Line line = new Line(owner, ++lastConnection, node, version);
+    BrokerConnection open(BrokerConnection.Owner owner, int node, MqttVersion version) {
+        BrokerConnection connection = new BrokerConnection(owner, ++lastConnection, node, version);
         new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(line)
+                .handler(connection)
                 .connect(brokers.address(node))
                 .addListener(
                         done -> {
                             if (!done.isSuccess()) {
-                                owner.closed(line);
+                                owner.closed(connection);
                             }
                         });
-        return line;
+        return connection;
     }
 
     /** Drops all connections, and ends the loop once all is recorded. */

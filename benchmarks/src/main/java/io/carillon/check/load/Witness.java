@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Asks one node for all retained messages, and records them. */
-public final class Witness implements Line.Owner {
+public final class Witness implements BrokerConnection.Owner {
     /** All topics have told theirs, and so long nothing more has come: then that was all. */
     private static final int QUIET_MILLIS = 1_000;
 
@@ -75,20 +75,20 @@ public final class Witness implements Line.Owner {
     }
 
     @Override
-    public void opened(Line line) {
+    public void opened(BrokerConnection connection) {
         String id = stage.run() + "-witness-" + node;
-        line.send(
+        connection.send(
                 new Connect(
                         MqttVersion.V5, id, true, 0, null, null, null, ConnectProperties.DEFAULT));
     }
 
     @Override
-    public void received(Line line, Packet packet) {
+    public void received(BrokerConnection connection, Packet packet) {
         switch (packet) {
             case Connack _ -> {
                 SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_MOST_ONCE);
                 String all = Topics.retainedAll(stage.run());
-                line.send(
+                connection.send(
                         new Subscribe(
                                 1,
                                 List.of(new Subscribe.Request(all, options)),
@@ -97,7 +97,7 @@ public final class Witness implements Line.Owner {
             }
             case Suback _ -> {
                 heardNanos = stage.nanos();
-                awaitQuiet(line);
+                awaitQuiet(connection);
             }
             case Publish publish -> {
                 heardNanos = stage.nanos();
@@ -110,25 +110,25 @@ public final class Witness implements Line.Owner {
         }
     }
 
-    private void awaitQuiet(Line line) {
+    private void awaitQuiet(BrokerConnection connection) {
         long quietMillis = seen.containsValue(-1) ? missingMillisMax : QUIET_MILLIS;
         if (stage.nanos() - heardNanos > TimeUnit.MILLISECONDS.toNanos(quietMillis)) {
-            tell(line);
+            tell(connection);
         } else {
-            stage.in(LOOK_EVERY_MILLIS, () -> awaitQuiet(line));
+            stage.in(LOOK_EVERY_MILLIS, () -> awaitQuiet(connection));
         }
     }
 
-    private void tell(Line line) {
+    private void tell(BrokerConnection connection) {
         seen.forEach(
                 (topic, message) ->
                         stage.record(new Event.RetainedSeen(stage.nanos(), node, topic, message)));
-        line.send(new Disconnect(ReasonCode.SUCCESS, null));
+        connection.send(new Disconnect(ReasonCode.SUCCESS, null));
         done.complete(null);
     }
 
     @Override
-    public void closed(Line line) {
+    public void closed(BrokerConnection connection) {
         done.completeExceptionally(new IllegalStateException("it was closed"));
     }
 }

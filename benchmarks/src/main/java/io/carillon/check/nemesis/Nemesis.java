@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  * before. Called by one thread; each fault has one of its own while it lasts.
  */
 public final class Nemesis {
-    private final Deeds deeds;
+    private final FaultInjector injector;
     private final Schedule schedule;
     private final LongSupplier nanos;
     private final Consumer<Event> history;
@@ -31,7 +31,7 @@ public final class Nemesis {
      * @param history any thread
      */
     public Nemesis(Site site, Schedule schedule, LongSupplier nanos, Consumer<Event> history) {
-        this.deeds = new Deeds(site);
+        this.injector = new FaultInjector(site);
         this.schedule = schedule;
         this.nanos = nanos;
         this.history = history;
@@ -92,7 +92,7 @@ public final class Nemesis {
         Fault fault = strike.fault();
         String kind = strike.kind().word();
         history.accept(new Event.FaultBegan(nanos.getAsLong(), number, kind, fault.toString()));
-        deeds.inflict(fault);
+        injector.inflict(fault);
         history.accept(new Event.FaultEnded(nanos.getAsLong(), number));
         return number;
     }

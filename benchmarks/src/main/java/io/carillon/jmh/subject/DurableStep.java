@@ -33,8 +33,8 @@ public class DurableStep {
     private static final SessionRow ROW =
             new SessionRow(42, "client", Principal.ANONYMOUS, true, 3_600, 9, 0, false, 0, null, 0);
 
-    private final Desk desk = new Desk();
-    private final DurableSession session = DurableSession.opened(ROW, desk, LIMITS);
+    private final FakeShard shard = new FakeShard();
+    private final DurableSession session = DurableSession.opened(ROW, shard, LIMITS);
     private final Publish incoming =
             Sample.publish(Sample.TOPIC, QoS.EXACTLY_ONCE, 64, MessageProperties.NONE);
     private final Message message = incoming.message();
@@ -53,41 +53,41 @@ public class DurableStep {
     @Benchmark
     public long toClientQos1() {
         send(QoS.AT_LEAST_ONCE);
-        session.acknowledge(new Puback(desk.lastPublishId()), desk);
+        session.acknowledge(new Puback(shard.lastPublishId()), shard);
         return settle();
     }
 
     @Benchmark
     public long toClientQos2() {
         send(QoS.EXACTLY_ONCE);
-        session.acknowledge(new Pubrec(desk.lastPublishId()), desk);
-        session.acknowledge(new Pubcomp(desk.lastPublishId()), desk);
+        session.acknowledge(new Pubrec(shard.lastPublishId()), shard);
+        session.acknowledge(new Pubcomp(shard.lastPublishId()), shard);
         return settle();
     }
 
     @Benchmark
     public long fromClientQos2() {
-        Exchange exchange = session.publish(incoming, List.of(), desk);
+        Exchange exchange = session.publish(incoming, List.of(), shard);
         if (exchange == null) {
             throw new IllegalStateException("the exchange before is not over");
         }
-        session.routed(exchange, ReasonCode.SUCCESS, desk);
-        session.acknowledge(new Pubrel(incoming.packetId()), desk);
-        return desk.records();
+        session.routed(exchange, ReasonCode.SUCCESS, shard);
+        session.acknowledge(new Pubrel(incoming.packetId()), shard);
+        return shard.records();
     }
 
     private void send(QoS qos) {
         Queued queued =
-                session.outbox().offer(message, qos, false, Publish.NO_IDENTIFIERS, null, desk);
+                session.outbox().offer(message, qos, false, Publish.NO_IDENTIFIERS, null, shard);
         if (queued == null) {
             throw new IllegalStateException("the queue of the session is full");
         }
         session.outbox().committed(queued.seq());
-        session.outbox().pump(0, desk);
+        session.outbox().pump(0, shard);
     }
 
     private long settle() {
         session.outbox().settled(session.outbox().doneEver());
-        return desk.records();
+        return shard.records();
     }
 }

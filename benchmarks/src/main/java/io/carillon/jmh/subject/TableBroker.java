@@ -7,7 +7,7 @@ import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.config.AnonymousPolicy;
-import io.carillon.delivery.LocalWays;
+import io.carillon.delivery.LocalShardDelivery;
 import io.carillon.delivery.Router;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
@@ -22,14 +22,14 @@ import io.carillon.net.ClientLimits;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.ListenerInfo;
 import io.carillon.net.RouteBarrier;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.node.RouterPort;
 import io.carillon.node.ShardSessions;
 import io.carillon.record.ShardRecord;
-import io.carillon.shard.Announcements;
-import io.carillon.shard.Publisher;
 import io.carillon.shard.Rights;
+import io.carillon.shard.RouteAnnouncer;
 import io.carillon.shard.ShardMetrics;
+import io.carillon.shard.ShardRouter;
 import io.carillon.shard.ShardSettings;
 import io.carillon.shard.Shards;
 import io.carillon.storage.memory.MemoryStore;
@@ -64,8 +64,8 @@ final class TableBroker {
         MemoryStore store = new MemoryStore(TemporaryStore.spaces());
         LocalLog<ShardRecord> log =
                 LocalLog.on(committer, store, LocalLogSettings.of(new SyncPolicy.LeftToSystem()));
-        IoLanes lanes = IoLanes.of(io, LANE_BYTES_MAX);
-        AtomicReference<Publisher> publisher = new AtomicReference<>();
+        EventLoopDeliveries lanes = EventLoopDeliveries.of(io, LANE_BYTES_MAX);
+        AtomicReference<ShardRouter> publisher = new AtomicReference<>();
         ClientLimits limits = ClientLimits.DEFAULT;
         Shards shards =
                 Shards.of(
@@ -75,7 +75,7 @@ final class TableBroker {
                         log,
                         _ -> store,
                         topics,
-                        Announcements.NONE,
+                        RouteAnnouncer.NONE,
                         publisher::get,
                         null,
                         Rights.UNCHANGED,
@@ -85,7 +85,11 @@ final class TableBroker {
         CompletableFuture<Void> opened = shards.open();
         settle();
         opened.join();
-        router = new Router(topics, lanes.lanes(), new LocalWays(lanes.lanes().size(), shards));
+        router =
+                new Router(
+                        topics,
+                        lanes.lanes(),
+                        new LocalShardDelivery(lanes.lanes().size(), shards));
         publisher.set(router);
         shards.begin();
         connections =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** What faults do to a site that writes it down. */
 class NemesisTest {
     private final Notes site = new Notes();
-    private final Deeds deeds = new Deeds(site);
+    private final FaultInjector injector = new FaultInjector(site);
 
     @Test
     void whatTwoCutsLoseAddsUp() throws Exception {
@@ -36,13 +36,13 @@ class NemesisTest {
 
     @Test
     void aClockIsSetRightAgain() throws Exception {
-        deeds.inflict(new Fault.WrongClock(1, -60_000, 1));
+        injector.inflict(new Fault.WrongClock(1, -60_000, 1));
         assertEquals(List.of("clock 1 -60000", "clock 1 0", "ready 1"), site.notes);
     }
 
     @Test
     void allClocksAreSetRightAgain() throws Exception {
-        deeds.inflict(new Fault.ClocksApart(List.of(60_000L, -60_000L), 1));
+        injector.inflict(new Fault.ClocksApart(List.of(60_000L, -60_000L), 1));
         assertEquals(
                 List.of(
                         "clock 0 60000",
@@ -56,13 +56,13 @@ class NemesisTest {
 
     @Test
     void whoJoinsLeaves() throws Exception {
-        deeds.inflict(new Fault.Scale(3, 1));
+        injector.inflict(new Fault.Scale(3, 1));
         assertEquals(List.of("join 3", "leave 3"), site.notes);
     }
 
     @Test
     void aRollingRestartGoesOnWhenTheOneBeforeIsReady() throws Exception {
-        deeds.inflict(new Fault.Restart(List.of(1, 0)));
+        injector.inflict(new Fault.Restart(List.of(1, 0)));
         assertEquals(
                 List.of("terminate 1", "launch 1", "ready 1", "terminate 0", "launch 0", "ready 0"),
                 site.notes);
@@ -70,7 +70,7 @@ class NemesisTest {
 
     @Test
     void aNodeGoesOnWithWhatItHadStoredBefore() throws Exception {
-        deeds.inflict(new Fault.Restore(1, 1, 1));
+        injector.inflict(new Fault.Restore(1, 1, 1));
         assertEquals(
                 List.of(
                         "pause 1",
@@ -85,7 +85,7 @@ class NemesisTest {
 
     @Test
     void aNodeGetsItsOwnSettingsBack() throws Exception {
-        deeds.inflict(new Fault.Settings(1, "a=b", 1));
+        injector.inflict(new Fault.Settings(1, "a=b", 1));
         assertEquals(
                 List.of(
                         "terminate 1",
@@ -101,13 +101,13 @@ class NemesisTest {
 
     @Test
     void whoWasAloneHasEndedBeforeItIsOneOfThree() throws Exception {
-        deeds.inflict(new Fault.Grow(3));
+        injector.inflict(new Fault.Grow(3));
         assertEquals(List.of("terminate 0", "grow 3"), site.notes);
     }
 
     @Test
     void aNodeIsUpgradedOnceItHasEnded() throws Exception {
-        deeds.inflict(new Fault.Upgrade(1));
+        injector.inflict(new Fault.Upgrade(1));
         assertEquals(List.of("terminate 1", "exchange 1", "launch 1", "ready 1"), site.notes);
     }
 
@@ -139,7 +139,7 @@ class NemesisTest {
 
     private void inflict(Fault fault) {
         try {
-            deeds.inflict(fault);
+            injector.inflict(fault);
         } catch (CompareException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -15,26 +15,26 @@ import org.jspecify.annotations.Nullable;
  * again. On the loop.
  */
 final class Acknowledgements {
-    private final Surroundings here;
-    private Map<NodeId, Map<Owner, Position>> turn = new LinkedHashMap<>();
+    private final InterestContext here;
+    private Map<NodeId, Map<InterestSource, Position>> turn = new LinkedHashMap<>();
 
     /** What waits for prior work; null if nothing does. */
-    private @Nullable Map<NodeId, Map<Owner, Position>> waiting;
+    private @Nullable Map<NodeId, Map<InterestSource, Position>> waiting;
 
-    Acknowledgements(Surroundings here) {
+    Acknowledgements(InterestContext here) {
         this.here = here;
     }
 
-    void add(NodeId speaker, Reign reign, long version) {
+    void add(NodeId speaker, SourceEpoch sourceEpoch, long version) {
         turn.computeIfAbsent(speaker, _ -> new LinkedHashMap<>())
-                .put(reign.owner(), new Position(reign, version));
+                .put(sourceEpoch.source(), new Position(sourceEpoch, version));
         here.touched().run();
     }
 
     /** Tells a speaker whose reign is over of the later one; confirms nothing of that. */
-    void refer(NodeId speaker, Reign later) {
+    void refer(NodeId speaker, SourceEpoch later) {
         turn.computeIfAbsent(speaker, _ -> new LinkedHashMap<>())
-                .putIfAbsent(later.owner(), new Position(later, 0));
+                .putIfAbsent(later.source(), new Position(later, 0));
         here.touched().run();
     }
 
@@ -51,7 +51,7 @@ final class Acknowledgements {
 
     void send() {
         if (waiting == null && !turn.isEmpty()) {
-            Map<NodeId, Map<Owner, Position>> due = turn;
+            Map<NodeId, Map<InterestSource, Position>> due = turn;
             waiting = due;
             turn = new LinkedHashMap<>();
             here.prior().whenDone(() -> send(due));
@@ -70,7 +70,7 @@ final class Acknowledgements {
     }
 
     @SuppressWarnings("ReferenceEquality") // these, and not others that say the same
-    private void send(Map<NodeId, Map<Owner, Position>> due) {
+    private void send(Map<NodeId, Map<InterestSource, Position>> due) {
         if (due != waiting) {
             return; // sent already
         }

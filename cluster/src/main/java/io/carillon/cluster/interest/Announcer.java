@@ -28,9 +28,9 @@ public final class Announcer {
     private static final int CHANGES_PER_MESSAGE_MAX = 1_024;
     private static final int CHARS_PER_MESSAGE_MAX = 128 << 10;
 
-    private final Surroundings here;
-    private final Owner owner;
-    private final Speaking home;
+    private final InterestContext here;
+    private final InterestSource source;
+    private final LocalSources home;
     private final WantTable table = new WantTable();
     private final Map<NodeId, Follower> followers = new LinkedHashMap<>();
     private final BitSet unwrittenPages = new BitSet(SharedPages.PAGES);
@@ -46,15 +46,15 @@ public final class Announcer {
     private List<Change> turn = new ArrayList<>();
     private int turnChars;
 
-    Announcer(Surroundings here, Speaking home, Owner owner, Epoch epoch) {
+    Announcer(InterestContext here, LocalSources home, InterestSource source, Epoch epoch) {
         this.here = here;
         this.home = home;
-        this.owner = owner;
+        this.source = source;
         this.epoch = epoch;
     }
 
-    public Owner owner() {
-        return owner;
+    public InterestSource source() {
+        return source;
     }
 
     /**
@@ -123,8 +123,8 @@ public final class Announcer {
         return begun;
     }
 
-    Reign reign() {
-        return new Reign(owner, epoch);
+    SourceEpoch sourceEpoch() {
+        return new SourceEpoch(source, epoch);
     }
 
     long version() {
@@ -136,7 +136,7 @@ public final class Announcer {
     }
 
     State state() {
-        return new State(reign(), version, table.digest());
+        return new State(sourceEpoch(), version, table.digest());
     }
 
     void addPeer(NodeId peer) {
@@ -185,7 +185,7 @@ public final class Announcer {
         }
         if (speaks() && !followers.isEmpty()) {
             long first = version - turn.size() + 1;
-            byte[] message = MessageCodec.encode(new Changes(reign(), first, turn));
+            byte[] message = MessageCodec.encode(new Changes(sourceEpoch(), first, turn));
             followers.values().forEach(each -> each.send(message, version));
         }
         turn = new ArrayList<>();
@@ -201,19 +201,19 @@ public final class Announcer {
 
     void applied(NodeId peer, Position position) {
         Follower follower = followers.get(peer);
-        int order = position.reign().epoch().compareTo(epoch);
+        int order = position.sourceEpoch().epoch().compareTo(epoch);
         if (follower == null || order < 0) {
             return;
         }
         if (order > 0) {
-            supersede(position.reign().epoch());
+            supersede(position.sourceEpoch().epoch());
         } else if (position.version() > 0 && position.version() <= version) {
             follower.applied(position.version());
         }
     }
 
     void answer(NodeId peer, Ask ask) {
-        if (speaks() && ask.reign().epoch().equals(epoch)) {
+        if (speaks() && ask.sourceEpoch().epoch().equals(epoch)) {
             flush(); // the answer is as of a version, and all up to that version is on its way
             here.send(peer, Answers.to(ask, table, version));
         }
@@ -227,16 +227,16 @@ public final class Announcer {
         if (superseded || later.compareTo(epoch) <= 0) {
             return;
         }
-        switch (owner) {
-            case Owner.OfShard _ -> {
-                LOG.info("{} has another speaker, in {}", reign(), later);
+        switch (source) {
+            case InterestSource.OfShard _ -> {
+                LOG.info("{} has another speaker, in {}", sourceEpoch(), later);
                 superseded = true;
                 followers.values().forEach(Follower::end);
             }
-            case Owner.OfNode _ -> {
+            case InterestSource.OfNode _ -> {
                 flush();
                 epoch = new Epoch(later.generation() + 1, later.term());
-                LOG.warn("peers knew {} under a later start; goes on as {}", owner, reign());
+                LOG.warn("peers knew {} under a later start; goes on as {}", source, sourceEpoch());
                 followers.values().forEach(each -> each.restart(version));
                 rewritePages(); // they bear the reign
             }

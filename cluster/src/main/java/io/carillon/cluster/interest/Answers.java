@@ -30,7 +30,7 @@ final class Answers {
         Range range = ask.range();
         Digest own = table.digest(range);
         if (own.equals(ask.digest())) {
-            return new Same(ask.reign(), ask.id(), version);
+            return new Same(ask.sourceEpoch(), ask.id(), version);
         }
         long strings = Math.max(own.count(), ask.digest().count());
         boolean littleInCommon = Math.min(own.count(), ask.digest().count()) < strings / 2;
@@ -39,12 +39,12 @@ final class Answers {
         if (indivisible || strings <= perPage) {
             List<Change.Add> wants = table.wants(range);
             if (indivisible || chars(wants) <= CHARS_PER_PAGE_MAX) {
-                return new Page(ask.reign(), ask.id(), version, wants);
+                return new Page(ask.sourceEpoch(), ask.id(), version, wants);
             }
         }
         int moreBits = moreBits(strings / (perPage / 2), range);
         List<Digest> parts = List.of(table.digests(range, moreBits));
-        return new Split(ask.reign(), ask.id(), version, moreBits, parts);
+        return new Split(ask.sourceEpoch(), ask.id(), version, moreBits, parts);
     }
 
     /** So many bits that there are at least as many parts, within bounds. */

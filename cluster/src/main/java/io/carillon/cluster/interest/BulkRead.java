@@ -16,25 +16,25 @@ final class BulkRead {
     private static final int READS_MAX = 16;
     private static final int IDLE_TICKS_MAX = 5;
 
-    private final Known known;
-    private final Reign reign;
+    private final RemoteInterest remote;
+    private final SourceEpoch sourceEpoch;
     private final NodeId speaker;
-    private final Surroundings here;
+    private final InterestContext here;
     private int next;
     private int reading;
     private int idleTicks;
     private boolean cancelled;
 
-    BulkRead(Known known, Reign reign, NodeId speaker, Surroundings here) {
-        this.known = known;
-        this.reign = reign;
+    BulkRead(RemoteInterest remote, SourceEpoch sourceEpoch, NodeId speaker, InterestContext here) {
+        this.remote = remote;
+        this.sourceEpoch = sourceEpoch;
         this.speaker = speaker;
         this.here = here;
     }
 
     void start() {
         while (reading < READS_MAX && next < SharedPages.PAGES) {
-            SharedPages.PageKey key = new SharedPages.PageKey(reign.owner(), next);
+            SharedPages.PageKey key = new SharedPages.PageKey(sourceEpoch.source(), next);
             next++;
             reading++;
             here.pages()
@@ -63,7 +63,7 @@ final class BulkRead {
         idleTicks = 0;
         if (failure != null) {
             here.counters().sharedMapFailures++;
-            known.repair();
+            remote.repair();
             return;
         }
         if (content != null) {
@@ -71,15 +71,15 @@ final class BulkRead {
         }
         start();
         if (reading == 0) {
-            known.repair();
+            remote.repair();
         }
     }
 
     private void take(byte[] content) {
         try {
             SharedPage page = MessageCodec.decodeSharedPage(content);
-            if (page.reign().equals(reign)) {
-                known.held().apply(page.wants());
+            if (page.sourceEpoch().equals(sourceEpoch)) {
+                remote.held().apply(page.wants());
             }
         } catch (MalformedMessage e) {
             here.counters().refusedMessages++; // the speaker has what stood there

@@ -27,53 +27,55 @@ final class Fields {
 
     private Fields() {}
 
-    static void reign(FieldWriter out, Reign reign) {
-        switch (reign.owner()) {
-            case Owner.OfNode of -> {
+    static void reign(FieldWriter out, SourceEpoch sourceEpoch) {
+        switch (sourceEpoch.source()) {
+            case InterestSource.OfNode of -> {
                 out.putByte(NODE);
                 out.putText(of.node().name());
             }
-            case Owner.OfShard of -> {
+            case InterestSource.OfShard of -> {
                 out.putByte(SHARD);
                 out.putNumber(of.shard().number());
             }
         }
-        out.putNumber(reign.epoch().generation());
-        out.putNumber(reign.epoch().term());
+        out.putNumber(sourceEpoch.epoch().generation());
+        out.putNumber(sourceEpoch.epoch().term());
     }
 
-    static Reign reign(ByteReader in) {
+    static SourceEpoch sourceEpoch(ByteReader in) {
         int kind = in.one();
         try {
-            Owner owner =
+            InterestSource source =
                     switch (kind) {
-                        case NODE -> new Owner.OfNode(new NodeId(in.string()));
-                        case SHARD -> new Owner.OfShard(new ShardId(Math.toIntExact(in.count())));
+                        case NODE -> new InterestSource.OfNode(new NodeId(in.string()));
+                        case SHARD ->
+                                new InterestSource.OfShard(
+                                        new ShardId(Math.toIntExact(in.count())));
                         default -> throw new MalformedMessage("no owner is of kind " + kind);
                     };
-            return new Reign(owner, new Epoch(in.count(), Math.toIntExact(in.count())));
+            return new SourceEpoch(source, new Epoch(in.count(), Math.toIntExact(in.count())));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new MalformedMessage("not an owner: " + e.getMessage());
         }
     }
 
     static void state(FieldWriter out, State state) {
-        reign(out, state.reign());
+        reign(out, state.sourceEpoch());
         out.putNumber(state.version());
         digest(out, state.digest());
     }
 
     static State state(ByteReader in) {
-        return new State(reign(in), in.count(), digest(in));
+        return new State(sourceEpoch(in), in.count(), digest(in));
     }
 
     static void position(FieldWriter out, Position position) {
-        reign(out, position.reign());
+        reign(out, position.sourceEpoch());
         out.putNumber(position.version());
     }
 
     static Position position(ByteReader in) {
-        return new Position(reign(in), in.count());
+        return new Position(sourceEpoch(in), in.count());
     }
 
     static void digest(FieldWriter out, Digest digest) {

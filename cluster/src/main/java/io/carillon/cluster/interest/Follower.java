@@ -9,7 +9,7 @@ final class Follower {
     private record Waiting(long version, Barrier barrier) {}
 
     private final NodeId peer;
-    private final Surroundings here;
+    private final InterestContext here;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
     /** What the peer has confirmed; -1 for nothing. */
@@ -30,7 +30,7 @@ final class Follower {
     /** No changes are sent until the peer was told a digest: it will fetch what it lacks. */
     private boolean behind = true;
 
-    Follower(NodeId peer, Surroundings here, long version) {
+    Follower(NodeId peer, InterestContext here, long version) {
         this.peer = peer;
         this.here = here;
         this.needed = version;

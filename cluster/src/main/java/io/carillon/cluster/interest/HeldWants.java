@@ -12,13 +12,13 @@ import java.util.Set;
 final class HeldWants {
     private static final int CHANGES_PER_CALL_MAX = 1_024;
 
-    private final Surroundings here;
-    private final Owner owner;
+    private final InterestContext here;
+    private final InterestSource source;
     private final WantTable table = new WantTable();
 
-    HeldWants(Surroundings here, Owner owner) {
+    HeldWants(InterestContext here, InterestSource source) {
         this.here = here;
-        this.owner = owner;
+        this.source = source;
     }
 
     /** Strings will come in the order of their hashes, up to so many in all. */
@@ -94,7 +94,7 @@ final class HeldWants {
         }
         if (!news.isEmpty()) {
             here.counters().changesApplied += news.size();
-            here.listener().changed(owner, news);
+            here.listener().changed(source, news);
         }
     }
 }

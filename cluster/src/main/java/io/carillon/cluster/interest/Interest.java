@@ -31,11 +31,11 @@ import org.slf4j.LoggerFactory;
 public final class Interest implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.interest");
 
-    private final Surroundings here;
+    private final InterestContext here;
     private final Counters counters = new Counters();
     private final Barriers barriers;
-    private final Listening listening;
-    private final Speaking speaking;
+    private final RemoteSources remoteSources;
+    private final LocalSources localSources;
     private final PageWriter pageWriter;
     private final Set<NodeId> peers = new LinkedHashSet<>();
 
@@ -62,13 +62,13 @@ public final class Interest implements AutoCloseable {
             PeerStreams streams,
             SharedPages pages,
             WantsListener listener,
-            PriorWork prior,
+            InFlightWork prior,
             InterestSettings settings,
             ToLongFunction<NodeId> owedMillis) {
         loop.assertInside();
         StringHash hash = StringHash.keyedBy(settings.hashSecret());
         here =
-                new Surroundings(
+                new InterestContext(
                         self,
                         loop,
                         streams,
@@ -80,16 +80,16 @@ public final class Interest implements AutoCloseable {
                         prior,
                         this::touched,
                         owedMillis);
-        listening = new Listening(here);
-        speaking = new Speaking(here, listening, this::resigned);
+        remoteSources = new RemoteSources(here);
+        localSources = new LocalSources(here, remoteSources, this::resigned);
         barriers =
                 new Barriers(
                         loop,
                         settings.barrierMillisMax(),
                         counters,
                         this::touched,
-                        speaking::overtaken);
-        pageWriter = new PageWriter(here, speaking);
+                        localSources::overtaken);
+        pageWriter = new PageWriter(here, localSources);
         ticksPerReconciliation = settings.reconcileMillis() / settings.tickMillis();
         loop.schedule(settings.tickMillis(), this::tick);
     }
@@ -101,9 +101,9 @@ public final class Interest implements AutoCloseable {
      *
      * @throws IllegalStateException if this node speaks for it already
      */
-    public Announcer speakFor(Owner owner, Epoch epoch) {
+    public Announcer speakFor(InterestSource source, Epoch epoch) {
         here.loop().assertInside();
-        return speaking.speakFor(owner, epoch);
+        return localSources.speakFor(source, epoch);
     }
 
     /**
@@ -113,10 +113,10 @@ public final class Interest implements AutoCloseable {
     public void peerUp(NodeId peer) {
         here.loop().assertInside();
         if (!peers.add(peer)) {
-            listening.peerDown(peer);
+            remoteSources.peerDown(peer);
         }
-        listening.peerUp(peer);
-        speaking.peerUp(peer);
+        remoteSources.peerUp(peer);
+        localSources.peerUp(peer);
         touched();
     }
 
@@ -128,8 +128,8 @@ public final class Interest implements AutoCloseable {
         here.loop().assertInside();
         if (peers.remove(peer)) {
             doubted.remove(peer);
-            listening.peerDown(peer);
-            speaking.peerDown(peer);
+            remoteSources.peerDown(peer);
+            localSources.peerDown(peer);
         }
     }
 
@@ -155,9 +155,9 @@ public final class Interest implements AutoCloseable {
      * whatever replaces the owner is announced. Does nothing if a peer within reach speaks for the
      * owner: it has come back.
      */
-    public void forget(Owner owner) {
+    public void forget(InterestSource source) {
         here.loop().assertInside();
-        listening.forget(owner);
+        remoteSources.forget(source);
     }
 
     /**
@@ -173,7 +173,7 @@ public final class Interest implements AutoCloseable {
 
     /**
      * The peer has begun something since it confirmed what is wanted here: the next barrier waits
-     * for it to confirm that anew, and so for its {@link PriorWork}.
+     * for it to confirm that anew, and so for its {@link InFlightWork}.
      */
     public void doubt(NodeId peer) {
         here.loop().assertInside();
@@ -188,19 +188,19 @@ public final class Interest implements AutoCloseable {
      */
     public boolean isLevel(NodeId peer) {
         here.loop().assertInside();
-        return speaking.isLevel(peer);
+        return localSources.isLevel(peer);
     }
 
     /** True if the peer is up and has said whom it speaks for. */
     public boolean isMet(NodeId peer) {
         here.loop().assertInside();
-        return peers.contains(peer) && listening.hasGreeted(peer);
+        return peers.contains(peer) && remoteSources.hasGreeted(peer);
     }
 
     /** A peer that is down may not act any more, earlier than it was owed. */
     public void settled() {
         here.loop().assertInside();
-        speaking.settled();
+        localSources.settled();
     }
 
     /**
@@ -209,40 +209,40 @@ public final class Interest implements AutoCloseable {
      */
     public void askAnew() {
         here.loop().assertInside();
-        listening.outdate();
-        speaking.askAll();
+        remoteSources.outdate();
+        localSources.askAll();
         touched();
     }
 
     /** True if this node has applied all that peers within reach speak for. */
     public boolean isCaughtUp() {
         here.loop().assertInside();
-        return listening.isCaughtUp();
+        return remoteSources.isCaughtUp();
     }
 
     /** True if this node speaks for the owner, or has applied all that its speaker has told. */
-    public boolean knows(Owner owner) {
+    public boolean knows(InterestSource source) {
         here.loop().assertInside();
-        Announcer own = speaking.of(owner);
-        return own != null && own.hasBegun() || listening.isComplete(owner);
+        Announcer own = localSources.of(source);
+        return own != null && own.hasBegun() || remoteSources.isComplete(source);
     }
 
     /** Writes all of the shared map's pages anew, by and by: it may have lost some. */
     public void rewriteSharedPages() {
         here.loop().assertInside();
-        speaking.all().forEach(Announcer::rewritePages);
+        localSources.all().forEach(Announcer::rewritePages);
     }
 
     public InterestStats stats() {
         here.loop().assertInside();
         return new InterestStats(
-                speaking.all().stream().mapToLong(each -> each.table().size()).sum(),
-                listening.all().stream().mapToLong(each -> each.held().table().size()).sum(),
-                speaking.all().stream().mapToLong(each -> each.table().bytes()).sum()
-                        + listening.all().stream()
+                localSources.all().stream().mapToLong(each -> each.table().size()).sum(),
+                remoteSources.all().stream().mapToLong(each -> each.held().table().size()).sum(),
+                localSources.all().stream().mapToLong(each -> each.table().bytes()).sum()
+                        + remoteSources.all().stream()
                                 .mapToLong(each -> each.held().table().bytes())
                                 .sum(),
-                (int) listening.all().stream().filter(each -> !each.isComplete()).count(),
+                (int) remoteSources.all().stream().filter(each -> !each.isComplete()).count(),
                 barriers.waiting(),
                 counters.changesAnnounced,
                 counters.changesApplied,
@@ -269,51 +269,51 @@ public final class Interest implements AutoCloseable {
     private void receive(NodeId from, Message message) {
         switch (message) {
             case States states -> {
-                listening.greeted(from);
+                remoteSources.greeted(from);
                 if (states.answerWanted()) {
-                    speaking.greet(from);
+                    localSources.greet(from);
                     touched();
                 }
                 for (State each : states.states()) {
-                    if (isToBeHeard(from, each.reign())) {
-                        listening.told(from, each);
+                    if (isToBeHeard(from, each.sourceEpoch())) {
+                        remoteSources.told(from, each);
                     }
                 }
             }
             case Changes changes -> {
-                if (isToBeHeard(from, changes.reign())) {
-                    listening.changed(from, changes);
+                if (isToBeHeard(from, changes.sourceEpoch())) {
+                    remoteSources.changed(from, changes);
                 }
             }
-            case Applied applied -> speaking.applied(from, applied);
-            case Ask ask -> speaking.asked(from, ask);
-            case Answer answer -> listening.answered(from, answer);
+            case Applied applied -> localSources.applied(from, applied);
+            case Ask ask -> localSources.asked(from, ask);
+            case Answer answer -> remoteSources.answered(from, answer);
         }
     }
 
     /** Whether the peer may speak for the owner, as far as this node's own part goes. */
-    private boolean isToBeHeard(NodeId from, Reign reign) {
-        if (reign.owner() instanceof Owner.OfNode of && !of.node().equals(from)) {
-            throw new MalformedMessage(from + " can't speak for " + reign.owner());
+    private boolean isToBeHeard(NodeId from, SourceEpoch sourceEpoch) {
+        if (sourceEpoch.source() instanceof InterestSource.OfNode of && !of.node().equals(from)) {
+            throw new MalformedMessage(from + " can't speak for " + sourceEpoch.source());
         }
-        Announcer own = speaking.of(reign.owner());
+        Announcer own = localSources.of(sourceEpoch.source());
         if (own == null || !own.hasBegun()) {
             return true;
         }
-        int order = reign.epoch().compareTo(own.reign().epoch());
+        int order = sourceEpoch.epoch().compareTo(own.sourceEpoch().epoch());
         if (order == 0) {
-            throw new MalformedMessage("this node speaks for " + reign + " itself");
+            throw new MalformedMessage("this node speaks for " + sourceEpoch + " itself");
         }
         if (order < 0) {
-            listening.refer(from, own.reign());
+            remoteSources.refer(from, own.sourceEpoch());
             return false;
         }
-        own.supersede(reign.epoch());
+        own.supersede(sourceEpoch.epoch());
         return true;
     }
 
-    private void resigned(Owner owner) {
-        pageWriter.leave(owner);
+    private void resigned(InterestSource source) {
+        pageWriter.leave(source);
     }
 
     private void touched() {
@@ -329,18 +329,18 @@ public final class Interest implements AutoCloseable {
             return;
         }
         if (barriers.isGathering()) {
-            doubted.forEach(speaking::doubt);
+            doubted.forEach(localSources::doubt);
             doubted.clear();
         }
-        speaking.turnEnd();
-        listening.turnEnd();
+        localSources.turnEnd();
+        remoteSources.turnEnd();
         barriers.seal(this::enlist);
     }
 
     private void enlist(Barriers.Barrier barrier) {
         barrier.await();
         here.prior().whenDone(barrier::arrived);
-        speaking.enlist(barrier);
+        localSources.enlist(barrier);
     }
 
     private void tick() {
@@ -348,8 +348,8 @@ public final class Interest implements AutoCloseable {
             return;
         }
         ticks++;
-        speaking.tick(ticks % ticksPerReconciliation == 0);
-        listening.tick();
+        localSources.tick(ticks % ticksPerReconciliation == 0);
+        remoteSources.tick();
         pageWriter.tick();
         here.loop().schedule(here.settings().tickMillis(), this::tick);
     }

@@ -37,7 +37,7 @@ final class MessageCodec {
                 m.states().forEach(each -> Fields.state(out, each));
             }
             case Changes m -> {
-                head(out, CHANGES, m.reign(), m.first());
+                head(out, CHANGES, m.sourceEpoch(), m.first());
                 out.putNumber(m.changes().size());
                 m.changes().forEach(each -> Fields.change(out, each));
             }
@@ -47,22 +47,22 @@ final class MessageCodec {
                 m.positions().forEach(each -> Fields.position(out, each));
             }
             case Ask m -> {
-                head(out, ASK, m.reign(), m.id());
+                head(out, ASK, m.sourceEpoch(), m.id());
                 out.putLong(m.range().start());
                 out.putByte(m.range().bits());
                 Fields.digest(out, m.digest());
             }
             case Same m -> {
-                head(out, SAME, m.reign(), m.id());
+                head(out, SAME, m.sourceEpoch(), m.id());
                 out.putNumber(m.version());
             }
             case Page m -> {
-                head(out, PAGE, m.reign(), m.id());
+                head(out, PAGE, m.sourceEpoch(), m.id());
                 out.putNumber(m.version());
                 Fields.wants(out, m.wants());
             }
             case Split m -> {
-                head(out, SPLIT, m.reign(), m.id());
+                head(out, SPLIT, m.sourceEpoch(), m.id());
                 out.putNumber(m.version());
                 out.putByte(m.moreBits());
                 out.putNumber(m.parts().size());
@@ -90,7 +90,7 @@ final class MessageCodec {
                     }
                     case CHANGES ->
                             new Changes(
-                                    Fields.reign(in),
+                                    Fields.sourceEpoch(in),
                                     in.count(),
                                     Fields.list(
                                             in, Fields.CHANGE_BYTES_MIN, () -> Fields.change(in)));
@@ -100,16 +100,20 @@ final class MessageCodec {
                                             in, Fields.REIGN_BYTES_MIN, () -> Fields.position(in)));
                     case ASK ->
                             new Ask(
-                                    Fields.reign(in),
+                                    Fields.sourceEpoch(in),
                                     in.count(),
                                     Fields.range(in),
                                     Fields.digest(in));
-                    case SAME -> new Same(Fields.reign(in), in.count(), in.count());
+                    case SAME -> new Same(Fields.sourceEpoch(in), in.count(), in.count());
                     case PAGE ->
-                            new Page(Fields.reign(in), in.count(), in.count(), Fields.wants(in));
+                            new Page(
+                                    Fields.sourceEpoch(in),
+                                    in.count(),
+                                    in.count(),
+                                    Fields.wants(in));
                     case SPLIT ->
                             new Split(
-                                    Fields.reign(in),
+                                    Fields.sourceEpoch(in),
                                     in.count(),
                                     in.count(),
                                     in.one(),
@@ -122,13 +126,13 @@ final class MessageCodec {
     }
 
     /** What stands on a page of the shared map, and who wrote it. */
-    record SharedPage(Reign reign, List<Change.Add> wants) {}
+    record SharedPage(SourceEpoch sourceEpoch, List<Change.Add> wants) {}
 
     static byte[] encode(SharedPage page) {
         FieldWriter out = new FieldWriter(64 * page.wants().size());
         out.putByte(VERSION);
         out.putByte(SHARED_PAGE);
-        Fields.reign(out, page.reign());
+        Fields.reign(out, page.sourceEpoch());
         Fields.wants(out, page.wants());
         return out.toBytes();
     }
@@ -144,7 +148,7 @@ final class MessageCodec {
         if (kind != SHARED_PAGE) {
             throw new MalformedMessage("no page is of kind " + kind);
         }
-        SharedPage page = new SharedPage(Fields.reign(in), Fields.wants(in));
+        SharedPage page = new SharedPage(Fields.sourceEpoch(in), Fields.wants(in));
         in.end();
         return page;
     }
@@ -158,9 +162,9 @@ final class MessageCodec {
         return in.one();
     }
 
-    private static void head(FieldWriter out, int kind, Reign reign, long number) {
+    private static void head(FieldWriter out, int kind, SourceEpoch sourceEpoch, long number) {
         out.putByte(kind);
-        Fields.reign(out, reign);
+        Fields.reign(out, sourceEpoch);
         out.putNumber(number);
     }
 }

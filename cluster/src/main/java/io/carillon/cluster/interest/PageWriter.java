@@ -17,31 +17,31 @@ import org.jspecify.annotations.Nullable;
  * a page once for all changes since it was written last. What waits is a bit per page. On the loop.
  */
 final class PageWriter {
-    private final Surroundings here;
-    private final Speaking speaking;
+    private final InterestContext here;
+    private final LocalSources localSources;
 
     /** Whose turn it is: none is kept waiting by another that changes all the time. */
     private final ArrayDeque<Announcer> round = new ArrayDeque<>();
 
     /** Owners that this node speaks for no longer, and whose pages are to go. */
-    private final LinkedHashSet<Owner> left = new LinkedHashSet<>();
+    private final LinkedHashSet<InterestSource> left = new LinkedHashSet<>();
 
     /** The pages of each owner that may be in the map: others need not be removed. */
-    private final Map<Owner, BitSet> present = new HashMap<>();
+    private final Map<InterestSource, BitSet> present = new HashMap<>();
 
     private boolean writing;
 
     /** The first write empties what a former start has left in the map. */
     private boolean emptied;
 
-    PageWriter(Surroundings here, Speaking speaking) {
+    PageWriter(InterestContext here, LocalSources localSources) {
         this.here = here;
-        this.speaking = speaking;
+        this.localSources = localSources;
     }
 
     /** This node does not speak for the owner any more. */
-    void leave(Owner owner) {
-        left.add(owner);
+    void leave(InterestSource source) {
+        left.add(source);
     }
 
     void tick() {
@@ -51,10 +51,10 @@ final class PageWriter {
         List<Page> pages = new ArrayList<>();
         long bytes = 0;
         while (bytes < here.settings().pageBytesPerTick() && !left.isEmpty()) {
-            Owner owner = left.removeFirst();
-            if (speaking.of(owner) == null) {
-                BitSet its = presentOf(owner);
-                its.stream().forEach(i -> pages.add(new Page(new PageKey(owner, i), null)));
+            InterestSource source = left.removeFirst();
+            if (localSources.of(source) == null) {
+                BitSet its = presentOf(source);
+                its.stream().forEach(i -> pages.add(new Page(new PageKey(source, i), null)));
                 bytes += (long) PageKey.BYTES * its.cardinality();
             }
         }
@@ -69,7 +69,7 @@ final class PageWriter {
 
     private @Nullable Announcer nextAnnouncer() {
         if (round.isEmpty()) {
-            round.addAll(speaking.all());
+            round.addAll(localSources.all());
         }
         while (!round.isEmpty()) {
             Announcer next = round.peek();
@@ -81,20 +81,21 @@ final class PageWriter {
         return null;
     }
 
-    private BitSet presentOf(Owner owner) {
-        return present.computeIfAbsent(owner, each -> new BitSet(SharedPages.PAGES));
+    private BitSet presentOf(InterestSource source) {
+        return present.computeIfAbsent(source, each -> new BitSet(SharedPages.PAGES));
     }
 
     private long take(Announcer announcer, List<Page> pages, long bytesMax) {
-        BitSet its = presentOf(announcer.owner());
+        BitSet its = presentOf(announcer.source());
         long bytes = 0;
         int number;
         while (bytes < bytesMax && (number = announcer.unwrittenPages().nextSetBit(0)) >= 0) {
             announcer.unwrittenPages().clear(number);
             List<Change.Add> wants = announcer.table().wants(Pages.rangeOf(number));
-            PageKey key = new PageKey(announcer.owner(), number);
+            PageKey key = new PageKey(announcer.source(), number);
             if (!wants.isEmpty()) {
-                byte[] content = MessageCodec.encode(new SharedPage(announcer.reign(), wants));
+                byte[] content =
+                        MessageCodec.encode(new SharedPage(announcer.sourceEpoch(), wants));
                 its.set(number);
                 pages.add(new Page(key, content));
                 bytes += PageKey.BYTES + content.length;
@@ -114,7 +115,7 @@ final class PageWriter {
     }
 
     private void removed(Page page) {
-        presentOf(page.key().owner()).clear(page.key().number());
+        presentOf(page.key().source()).clear(page.key().number());
     }
 
     private void written(List<Page> pages, @Nullable Throwable failure) {
@@ -126,9 +127,9 @@ final class PageWriter {
         }
         here.counters().sharedMapFailures++;
         for (Page each : pages) {
-            Announcer announcer = speaking.of(each.key().owner());
+            Announcer announcer = localSources.of(each.key().source());
             if (announcer == null) {
-                left.add(each.key().owner());
+                left.add(each.key().source());
             } else {
                 announcer.unwrittenPages().set(each.key().number());
             }

@@ -18,10 +18,10 @@ final class Repair {
     private static final int ASKED_MAX = 16;
     private static final int IDLE_TICKS_MAX = 3;
 
-    private final Known known;
-    private final Reign reign;
+    private final RemoteInterest remote;
+    private final SourceEpoch sourceEpoch;
     private final NodeId speaker;
-    private final Surroundings here;
+    private final InterestContext here;
 
     /** Ranges that differ; those of one split, at most 1,024, for each level under way. */
     private final ArrayDeque<Range> toAsk = new ArrayDeque<>();
@@ -29,9 +29,9 @@ final class Repair {
     private final Map<Long, Range> asked = new HashMap<>();
     private int idleTicks;
 
-    Repair(Known known, Reign reign, NodeId speaker, Surroundings here) {
-        this.known = known;
-        this.reign = reign;
+    Repair(RemoteInterest remote, SourceEpoch sourceEpoch, NodeId speaker, InterestContext here) {
+        this.remote = remote;
+        this.sourceEpoch = sourceEpoch;
         this.speaker = speaker;
         this.here = here;
     }
@@ -65,13 +65,13 @@ final class Repair {
             case Same _ -> {}
             case Page page -> {
                 here.counters().stringsFetched += page.wants().size();
-                known.held().replace(range, page.wants());
+                remote.held().replace(range, page.wants());
             }
             case Split split -> compare(range, split);
         }
         ask();
         if (asked.isEmpty() && toAsk.isEmpty()) {
-            known.completed();
+            remote.completed();
         }
     }
 
@@ -92,9 +92,9 @@ final class Repair {
                     split.parts().size() + " parts by " + split.moreBits() + " bits");
         }
         if (range.bits() == 0) {
-            known.held().reserve(split.parts().stream().mapToLong(Digest::count).sum());
+            remote.held().reserve(split.parts().stream().mapToLong(Digest::count).sum());
         }
-        Digest[] own = known.held().table().digests(range, split.moreBits());
+        Digest[] own = remote.held().table().digests(range, split.moreBits());
         for (int i = 0; i < own.length; i++) {
             if (!split.parts().get(i).equals(own[i])) {
                 toAsk.addFirst(range.part(i, split.moreBits()));
@@ -106,7 +106,7 @@ final class Repair {
         while (asked.size() < ASKED_MAX && !toAsk.isEmpty()) {
             Range range = toAsk.peek();
             long id = here.counters().rangesAsked + 1; // unlike any other on this node
-            Ask ask = new Ask(reign, id, range, known.held().table().digest(range));
+            Ask ask = new Ask(sourceEpoch, id, range, remote.held().table().digest(range));
             if (!here.send(speaker, ask)) {
                 return;
             }

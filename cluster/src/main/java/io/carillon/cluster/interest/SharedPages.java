@@ -16,15 +16,15 @@ public interface SharedPages {
     int PAGES = 1_024;
 
     /** Which page of a node's part. */
-    record PageKey(Owner owner, int number) {
+    record PageKey(InterestSource source, int number) {
         /** What a key counts for where writes are bounded in bytes. */
         static final int BYTES = 64;
 
         /** The key as text, the same on all nodes. */
         public String text() {
-            return switch (owner) {
-                case Owner.OfNode of -> "node/" + of.node() + "/" + number;
-                case Owner.OfShard of -> "shard/" + of.shard().number() + "/" + number;
+            return switch (source) {
+                case InterestSource.OfNode of -> "node/" + of.node() + "/" + number;
+                case InterestSource.OfShard of -> "shard/" + of.shard().number() + "/" + number;
             };
         }
     }

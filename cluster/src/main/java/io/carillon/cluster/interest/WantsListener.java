@@ -12,5 +12,5 @@ public interface WantsListener {
      *
      * <p>Whoever keeps a string should keep this very instance: it is kept here, too.
      */
-    void changed(Owner owner, List<Change> changes);
+    void changed(InterestSource source, List<Change> changes);
 }

@@ -21,7 +21,7 @@ record CarefulListener(PeerListener listener) implements PeerListener {
     }
 
     @Override
-    public void returned(NodeId peer, List<Kept> messages) {
+    public void returned(NodeId peer, List<ReliableMessage> messages) {
         guard(peer, () -> listener.returned(peer, messages));
     }
 

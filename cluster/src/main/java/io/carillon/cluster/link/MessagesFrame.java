@@ -52,7 +52,7 @@ final class MessagesFrame implements Frame {
             byte[] body = each.body();
             switch (each) {
                 case Outgoing.Lossy _ -> header.put(LOSSY).put(each.kind()).putInt(body.length);
-                case Kept _ -> header.put(KEPT).put(each.kind()).putInt(body.length);
+                case ReliableMessage _ -> header.put(KEPT).put(each.kind()).putInt(body.length);
                 case Outgoing.Question question ->
                         header.put(QUESTION)
                                 .put(each.kind())

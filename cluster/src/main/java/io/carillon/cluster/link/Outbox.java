@@ -29,7 +29,7 @@ final class Outbox {
     }
 
     /** False if it is not taken: too much waits, or the peer was given up. */
-    boolean offer(Kept message) {
+    boolean offer(ReliableMessage message) {
         int cost = message.costBytes();
         if (closed || !admit(keptBytes, cost, settings.keptBytesMax())) {
             return false;
@@ -80,7 +80,7 @@ final class Outbox {
 
     /** A message is sent or dropped; kept ones count until they are {@link #freed}. */
     void left(Outgoing message) {
-        if (!(message instanceof Kept)) {
+        if (!(message instanceof ReliableMessage)) {
             waitingBytes.addAndGet(-message.costBytes());
         }
     }

@@ -15,7 +15,7 @@ final class Outflow {
     private final Calls calls;
     private final LinkCounters counters;
     private final Consumer<Outgoing> aside;
-    private final KeptBuffer kept = new KeptBuffer();
+    private final RetransmitBuffer kept = new RetransmitBuffer();
 
     /** What others have passed, before what is in the outbox. */
     private final ArrayDeque<Outgoing> passed = new ArrayDeque<>();
@@ -71,7 +71,7 @@ final class Outflow {
         Outgoing next;
         while ((next = pollNew()) != null) {
             switch (next) {
-                case Kept message -> kept.add(message);
+                case ReliableMessage message -> kept.add(message);
                 case Outgoing.Lossy _ -> counters.droppedLossy.increment();
                 case Outgoing.Question question ->
                         calls.fail(question.call(), CallFailed.Reason.DOWN, "it is not connected");
@@ -104,10 +104,10 @@ final class Outflow {
     }
 
     /** Takes all kept messages that the peer is not done with, and begins to count anew. */
-    List<Kept> takeAll() {
-        List<Kept> all = kept.takeAll();
+    List<ReliableMessage> takeAll() {
+        List<ReliableMessage> all = kept.takeAll();
         long bytes = 0;
-        for (Kept each : all) {
+        for (ReliableMessage each : all) {
             bytes += each.costBytes();
         }
         outbox.freed(bytes);
@@ -120,14 +120,14 @@ final class Outflow {
         while ((next = poll()) != null && next.body().length > bodyBytesMax) {
             putAside(next, bodyBytesMax);
         }
-        if (next instanceof Kept message) {
+        if (next instanceof ReliableMessage message) {
             kept.sending(message);
         }
         return next;
     }
 
     private @Nullable Outgoing poll() {
-        Kept waiting = kept.poll();
+        ReliableMessage waiting = kept.poll();
         return waiting == null ? pollNew() : waiting;
     }
 
@@ -142,7 +142,7 @@ final class Outflow {
     private void putAside(Outgoing message, int bodyBytesMax) {
         counters.tooLarge.increment();
         switch (message) {
-            case Kept _ -> outbox.freed(message.costBytes());
+            case ReliableMessage _ -> outbox.freed(message.costBytes());
             case Outgoing.Lossy _ -> {}
             case Outgoing.Question question ->
                     calls.fail(

@@ -1,7 +1,7 @@
 package io.carillon.cluster.link;
 
 /** A message on its way out. Its body is shared with other peers and never changes. */
-sealed interface Outgoing permits Outgoing.Lossy, Kept, Outgoing.Question {
+sealed interface Outgoing permits Outgoing.Lossy, ReliableMessage, Outgoing.Question {
     byte kind();
 
     byte[] body();

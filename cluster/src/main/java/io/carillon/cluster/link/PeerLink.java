@@ -107,7 +107,7 @@ public final class PeerLink {
     }
 
     private boolean offerKept(byte kind, byte[] body) {
-        boolean taken = outbox.offer(new Kept(kind, body));
+        boolean taken = outbox.offer(new ReliableMessage(kind, body));
         if (!taken) {
             counters.refusedKept.increment();
         } else if (outbox.isClosed()) {

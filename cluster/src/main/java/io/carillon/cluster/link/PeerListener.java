@@ -18,7 +18,7 @@ public interface PeerListener {
      * peer was given up. The peer may have acted on any of them. In the order of their sending;
      * before {@link #up} for the next start, with what was taken while the peer was down.
      */
-    void returned(NodeId peer, List<Kept> messages);
+    void returned(NodeId peer, List<ReliableMessage> messages);
 
     /** A message was put aside: it is larger than what the peer takes, which has not got it. */
     void tooLarge(NodeId peer, byte kind, byte[] body);

@@ -357,7 +357,7 @@ final class Sender implements Dialled.Owner {
     }
 
     private void handBack() {
-        List<Kept> all = outflow.takeAll();
+        List<ReliableMessage> all = outflow.takeAll();
         if (!all.isEmpty()) {
             context.listener().returned(peer, all);
         }

@@ -53,8 +53,8 @@ public final class LeaderBalance {
         }
         List<Ownership> movable = rested(shards, nowMillis, settings.restMillis());
         List<NodeId> nodes = fit.stream().sorted().toList();
-        Evening.Step<NodeId> step =
-                Evening.next(
+        LoadBalancing.Step<NodeId> step =
+                LoadBalancing.next(
                         nodes,
                         node -> loads.getOrDefault(node, 0),
                         (from, to) -> transfer(movable, from, to) != null);

@@ -29,28 +29,29 @@ public record ShardMap(List<List<Voter>> voters) {
      * @param replicas how many voters a shard is to have; see {@link #voterCount}
      * @throws IllegalArgumentException if there are no homes, or a node is named twice
      */
-    public static ShardMap place(int shards, int replicas, Collection<Home> homes) {
-        if (homes.isEmpty() || homes.stream().map(Home::node).distinct().count() < homes.size()) {
+    public static ShardMap place(int shards, int replicas, Collection<NodePlacement> homes) {
+        if (homes.isEmpty()
+                || homes.stream().map(NodePlacement::node).distinct().count() < homes.size()) {
             throw new IllegalArgumentException("shards need homes on different nodes: " + homes);
         }
         int count = voterCount(homes.size(), replicas);
-        Seating seating = new Seating(shards, homes);
+        PlacementPlan plan = new PlacementPlan(shards, homes);
         for (int shard = 0; shard < shards; shard++) {
-            while (seating.size(shard) < count) {
-                Home home = seating.keenest(shard);
-                if (home == null) {
+            while (plan.size(shard) < count) {
+                NodePlacement placement = plan.keenest(shard);
+                if (placement == null) {
                     throw new IllegalStateException("fewer homes than voters: " + homes);
                 }
-                seating.seat(shard, home);
+                plan.seat(shard, placement);
             }
         }
         // Each step that isn't neutral brings two loads nearer, so this many are never needed.
         for (int step = 0; step < 2 * shards * count; step++) {
-            if (seating.even(shard -> true) == null) {
+            if (plan.even(shard -> true) == null) {
                 break;
             }
         }
-        return new ShardMap(IntStream.range(0, shards).mapToObj(seating::voters).toList());
+        return new ShardMap(IntStream.range(0, shards).mapToObj(plan::voters).toList());
     }
 
     /**

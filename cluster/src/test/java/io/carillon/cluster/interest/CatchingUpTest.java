@@ -153,11 +153,11 @@ class CatchingUpTest extends ThreeNodes {
         assertAgree(a, a.owner, b, c);
     }
 
-    private static Set<SharedPages.PageKey> pagesOf(SimNode node, Owner owner) {
+    private static Set<SharedPages.PageKey> pagesOf(SimNode node, InterestSource source) {
         Set<SharedPages.PageKey> pages = new HashSet<>();
         StringHash hash = StringHash.keyedBy("secret");
-        for (Change.Add each : node.announcers.get(owner).table().wants(Range.ALL)) {
-            pages.add(new SharedPages.PageKey(owner, Pages.numberOf(hash.of(each.string()))));
+        for (Change.Add each : node.announcers.get(source).table().wants(Range.ALL)) {
+            pages.add(new SharedPages.PageKey(source, Pages.numberOf(hash.of(each.string()))));
         }
         return pages;
     }

@@ -48,10 +48,11 @@ final class InterestFigures {
                                             this::send,
                                             this,
                                             (_, changes) -> told += changes.size(),
-                                            PriorWork.NONE,
+                                            InFlightWork.NONE,
                                             SETTINGS,
                                             _ -> 0));
-            announcer = call(() -> interest.speakFor(new Owner.OfNode(id), new Epoch(1, 1)));
+            announcer =
+                    call(() -> interest.speakFor(new InterestSource.OfNode(id), new Epoch(1, 1)));
             call(
                     () -> {
                         announcer.begin();
@@ -170,7 +171,7 @@ final class InterestFigures {
                         () -> {
                             b.call(
                                     () -> {
-                                        b.interest.forget(a.announcer.owner());
+                                        b.interest.forget(a.announcer.source());
                                         return b;
                                     });
                             settle();

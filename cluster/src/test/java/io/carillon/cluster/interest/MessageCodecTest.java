@@ -18,10 +18,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class MessageCodecTest {
-    private static final Reign NODE =
-            new Reign(new Owner.OfNode(new NodeId("node-1")), new Epoch(1L << 40, 1));
-    private static final Reign SHARD =
-            new Reign(new Owner.OfShard(new ShardId(65_535)), new Epoch(3, Integer.MAX_VALUE));
+    private static final SourceEpoch NODE =
+            new SourceEpoch(
+                    new InterestSource.OfNode(new NodeId("node-1")), new Epoch(1L << 40, 1));
+    private static final SourceEpoch SHARD =
+            new SourceEpoch(
+                    new InterestSource.OfShard(new ShardId(65_535)),
+                    new Epoch(3, Integer.MAX_VALUE));
     private static final Digest DIGEST = new Digest(1_000_000, -1, Long.MIN_VALUE);
     private static final List<Change.Add> WANTS =
             List.of(

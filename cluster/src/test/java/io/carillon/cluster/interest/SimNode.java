@@ -15,9 +15,9 @@ import java.util.function.BiConsumer;
 /** A node with its loop, and what its listener was told. A restart forgets all but the starts. */
 final class SimNode {
     final NodeId id;
-    final Owner.OfNode owner;
-    final Map<Owner, Map<String, Attributes>> applied = new HashMap<>();
-    final Map<Owner, Announcer> announcers = new HashMap<>();
+    final InterestSource.OfNode owner;
+    final Map<InterestSource, Map<String, Attributes>> applied = new HashMap<>();
+    final Map<InterestSource, Announcer> announcers = new HashMap<>();
     private final SimNetwork network;
     private final InterestSettings settings;
     final HeldWork prior = new HeldWork();
@@ -26,10 +26,10 @@ final class SimNode {
     Interest interest;
     long starts;
     long generation = 1;
-    BiConsumer<Owner, String> whenTakenBack = (owner, string) -> {};
+    BiConsumer<InterestSource, String> whenTakenBack = (source, string) -> {};
 
     /** Work that takes as long as the test says. */
-    static final class HeldWork implements PriorWork {
+    static final class HeldWork implements InFlightWork {
         private final List<Runnable> waiting = new ArrayList<>();
         private boolean held;
 
@@ -62,7 +62,7 @@ final class SimNode {
 
     SimNode(NodeId id, SimNetwork network, InterestSettings settings) {
         this.id = id;
-        this.owner = new Owner.OfNode(id);
+        this.owner = new InterestSource.OfNode(id);
         this.network = network;
         this.settings = settings;
     }
@@ -120,30 +120,30 @@ final class SimNode {
         return busy;
     }
 
-    void speakFor(Owner owner, Epoch epoch) {
-        run(() -> announcers.put(owner, interest.speakFor(owner, epoch)));
+    void speakFor(InterestSource source, Epoch epoch) {
+        run(() -> announcers.put(source, interest.speakFor(source, epoch)));
     }
 
-    void announce(Owner owner, String string, int attribute) {
-        run(() -> announcers.get(owner).announce(string, attributes(attribute)));
+    void announce(InterestSource source, String string, int attribute) {
+        run(() -> announcers.get(source).announce(string, attributes(attribute)));
     }
 
-    void withdraw(Owner owner, String string) {
-        run(() -> announcers.get(owner).withdraw(string));
+    void withdraw(InterestSource source, String string) {
+        run(() -> announcers.get(source).withdraw(string));
     }
 
-    void resign(Owner owner) {
+    void resign(InterestSource source) {
         run(
                 () -> {
-                    Announcer announcer = announcers.remove(owner);
+                    Announcer announcer = announcers.remove(source);
                     if (announcer != null) {
                         announcer.resign();
                     }
                 });
     }
 
-    Map<String, Attributes> applied(Owner owner) {
-        return applied.getOrDefault(owner, Map.of());
+    Map<String, Attributes> applied(InterestSource source) {
+        return applied.getOrDefault(source, Map.of());
     }
 
     InterestStats stats() {
@@ -158,28 +158,28 @@ final class SimNode {
         return caughtUp[0];
     }
 
-    static Owner shard(int number) {
-        return new Owner.OfShard(new ShardId(number));
+    static InterestSource shard(int number) {
+        return new InterestSource.OfShard(new ShardId(number));
     }
 
     static Attributes attributes(int value) {
         return value == 0 ? Attributes.NONE : Attributes.of(new byte[] {(byte) value});
     }
 
-    private void changed(Owner owner, List<Change> changes) {
+    private void changed(InterestSource source, List<Change> changes) {
         told += changes.size();
-        Map<String, Attributes> wants = applied.computeIfAbsent(owner, _ -> new HashMap<>());
+        Map<String, Attributes> wants = applied.computeIfAbsent(source, _ -> new HashMap<>());
         for (Change each : changes) {
             switch (each) {
                 case Change.Add add -> wants.put(add.string(), add.attributes());
                 case Change.Remove remove -> {
                     wants.remove(remove.string());
-                    whenTakenBack.accept(owner, remove.string());
+                    whenTakenBack.accept(source, remove.string());
                 }
             }
         }
         if (wants.isEmpty()) {
-            applied.remove(owner);
+            applied.remove(source);
         }
     }
 }

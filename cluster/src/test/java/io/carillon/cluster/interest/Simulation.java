@@ -34,13 +34,13 @@ final class Simulation {
     private record Wanted(int attribute, long since) {}
 
     private static final class Shard {
-        final Owner owner;
+        final InterestSource source;
         final Map<String, Wanted> wanted = new HashMap<>();
         int term;
         @Nullable SimNode leader;
 
-        Shard(Owner owner) {
-            this.owner = owner;
+        Shard(InterestSource source) {
+            this.source = source;
         }
     }
 
@@ -50,7 +50,7 @@ final class Simulation {
     private final List<Shard> shards = new ArrayList<>();
 
     /** What nodes want for themselves, -1 for what they don't any more. */
-    private final Map<Owner, Map<String, Wanted>> wanted = new HashMap<>();
+    private final Map<InterestSource, Map<String, Wanted>> wanted = new HashMap<>();
 
     private final List<String> failures = new ArrayList<>();
     private final int strings;
@@ -73,11 +73,11 @@ final class Simulation {
                 shard.wanted.put("always/" + j, new Wanted(0, 0));
             }
             shards.add(shard);
-            wanted.put(shard.owner, shard.wanted);
+            wanted.put(shard.source, shard.wanted);
         }
         nodes.forEach(each -> wanted.put(each.owner, new HashMap<>()));
         nodes.forEach(
-                each -> each.whenTakenBack = (owner, string) -> takenBack(each, owner, string));
+                each -> each.whenTakenBack = (source, string) -> takenBack(each, source, string));
     }
 
     /** Runs it; returns what tells one run from another. */
@@ -125,7 +125,7 @@ final class Simulation {
         }
         Shard shard = shards.get(random.nextInt(SHARDS));
         if (shard.leader != null && shard.leader.alive) {
-            change(shard.leader, shard.owner);
+            change(shard.leader, shard.source);
         }
         if (random.nextInt(4) == 0) {
             barrier(any());
@@ -138,22 +138,22 @@ final class Simulation {
         }
     }
 
-    private void change(SimNode node, Owner owner) {
+    private void change(SimNode node, InterestSource source) {
         if (!node.alive) {
             return;
         }
         String string = "s/" + random.nextInt(strings);
         if (random.nextBoolean()) {
-            put(node, owner, string, random.nextInt(3));
+            put(node, source, string, random.nextInt(3));
         } else {
-            node.withdraw(owner, string);
-            wanted.get(owner).put(string, new Wanted(-1, ++changes));
+            node.withdraw(source, string);
+            wanted.get(source).put(string, new Wanted(-1, ++changes));
         }
     }
 
-    private void put(SimNode node, Owner owner, String string, int attribute) {
-        node.announce(owner, string, attribute);
-        wanted.get(owner).put(string, new Wanted(attribute, ++changes));
+    private void put(SimNode node, InterestSource source, String string, int attribute) {
+        node.announce(source, string, attribute);
+        wanted.get(source).put(string, new Wanted(attribute, ++changes));
     }
 
     /** Another leader, or none if all are down; the former one may not know for a while. */
@@ -166,14 +166,14 @@ final class Simulation {
         shard.term++;
         shard.leader = next;
         resign(next, shard);
-        next.speakFor(shard.owner, new Epoch(1, shard.term));
+        next.speakFor(shard.source, new Epoch(1, shard.term));
         shard.wanted.forEach(
                 (string, want) -> {
                     if (want.attribute() >= 0) {
-                        next.announce(shard.owner, string, want.attribute());
+                        next.announce(shard.source, string, want.attribute());
                     }
                 });
-        next.run(() -> next.announcers.get(shard.owner).begin());
+        next.run(() -> next.announcers.get(shard.source).begin());
     }
 
     private void resignFormerLeaders() {
@@ -186,14 +186,14 @@ final class Simulation {
 
     /** At no moment a node lacks what the shard has always wanted. */
     private static void resign(SimNode node, Shard shard) {
-        if (node.alive && node.announcers.containsKey(shard.owner)) {
-            node.resign(shard.owner);
+        if (node.alive && node.announcers.containsKey(shard.source)) {
+            node.resign(shard.source);
             long always = shard.wanted.keySet().stream().filter(Simulation::isForAlways).count();
             long known =
-                    node.applied(shard.owner).keySet().stream()
+                    node.applied(shard.source).keySet().stream()
                             .filter(Simulation::isForAlways)
                             .count();
-            assertEquals(always, known, () -> node.id + " has resigned from " + shard.owner);
+            assertEquals(always, known, () -> node.id + " has resigned from " + shard.source);
         }
     }
 
@@ -243,11 +243,11 @@ final class Simulation {
         long start = node.starts;
         Map<NodeId, Long> reachable = new HashMap<>();
         nodes.forEach(each -> reachable.put(each.id, network.stream(node.id, each.id)));
-        Map<Owner, Integer> terms = new HashMap<>();
+        Map<InterestSource, Integer> terms = new HashMap<>();
         terms.put(node.owner, 0);
         shards.stream()
                 .filter(each -> node.equals(each.leader))
-                .forEach(each -> terms.put(each.owner, each.term));
+                .forEach(each -> terms.put(each.source, each.term));
         barriersOpen++;
         Runnable completed =
                 () -> {
@@ -257,7 +257,7 @@ final class Simulation {
                     for (SimNode peer : nodes) {
                         long stream = network.stream(node.id, peer.id);
                         if (!restarted && stream >= 0 && stream == reachable.get(peer.id)) {
-                            terms.forEach((owner, term) -> verify(peer, owner, term, calledAt));
+                            terms.forEach((source, term) -> verify(peer, source, term, calledAt));
                         }
                     }
                 };
@@ -270,20 +270,20 @@ final class Simulation {
         return null;
     }
 
-    private void verify(SimNode peer, Owner owner, int term, long calledAt) {
+    private void verify(SimNode peer, InterestSource source, int term, long calledAt) {
         boolean changedHands =
-                shards.stream().anyMatch(each -> each.owner.equals(owner) && each.term != term);
+                shards.stream().anyMatch(each -> each.source.equals(source) && each.term != term);
         if (changedHands) {
             return;
         }
-        wanted.get(owner)
+        wanted.get(source)
                 .forEach(
                         (string, want) -> {
                             if (want.since() <= calledAt && isWorthALook(string)) {
                                 assertEquals(
                                         expected(want),
-                                        peer.applied(owner).get(string),
-                                        () -> peer.id + " on " + string + " of " + owner);
+                                        peer.applied(source).get(string),
+                                        () -> peer.id + " on " + string + " of " + source);
                             }
                         });
     }
@@ -297,9 +297,9 @@ final class Simulation {
         return want.attribute() < 0 ? null : SimNode.attributes(want.attribute());
     }
 
-    private static void takenBack(SimNode node, Owner owner, String string) {
-        if (isForAlways(string) && !node.announcers.containsKey(owner)) {
-            throw new AssertionError(node.id + " took back " + string + " of " + owner);
+    private static void takenBack(SimNode node, InterestSource source, String string) {
+        if (isForAlways(string) && !node.announcers.containsKey(source)) {
+            throw new AssertionError(node.id + " took back " + string + " of " + source);
         }
     }
 
@@ -321,9 +321,9 @@ final class Simulation {
             assertEquals(0, node.stats().waitingBarriers(), "barriers that wait on " + node.id);
             assertEquals(0, node.stats().refusedMessages(), "messages refused on " + node.id);
             wanted.forEach(
-                    (owner, strings) -> {
+                    (source, strings) -> {
                         Map<String, Attributes> all = new HashMap<>();
-                        if (!node.announcers.containsKey(owner)) {
+                        if (!node.announcers.containsKey(source)) {
                             strings.forEach(
                                     (string, want) -> {
                                         if (want.attribute() >= 0) {
@@ -331,7 +331,7 @@ final class Simulation {
                                         }
                                     });
                         }
-                        assertSame(all, node.applied(owner), node.id + " about " + owner);
+                        assertSame(all, node.applied(source), node.id + " about " + source);
                     });
         }
         assertEquals(0, barriersOpen, "barriers never completed");

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Three nodes on a network that does what it should, but for what a test breaks. */
 abstract class ThreeNodes {
-    static final Owner SHARD = SimNode.shard(3);
+    static final InterestSource SHARD = SimNode.shard(3);
     static final InterestSettings SETTINGS =
             new InterestSettings("secret", 100, 2_000, 1_000, 5_000, 1 << 20);
 
@@ -26,7 +26,7 @@ abstract class ThreeNodes {
         Announcer announcer = a.announcers.get(a.owner);
         return MessageCodec.encode(
                 new Message.Changes(
-                        announcer.reign(),
+                        announcer.sourceEpoch(),
                         announcer.version() + 1,
                         List.of(new Change.Add("forged", Attributes.NONE))));
     }
@@ -42,16 +42,16 @@ abstract class ThreeNodes {
         node.run(() -> node.announcers.get(SHARD).begin());
     }
 
-    static void many(SimNode node, Owner owner, int strings) {
-        many(node, owner, 0, strings);
+    static void many(SimNode node, InterestSource source, int strings) {
+        many(node, source, 0, strings);
     }
 
-    static void many(SimNode node, Owner owner, int from, int to) {
+    static void many(SimNode node, InterestSource source, int from, int to) {
         node.run(
                 () -> {
                     for (int i = from; i < to; i++) {
                         node.announcers
-                                .get(owner)
+                                .get(source)
                                 .announce("s/" + i, SimNode.attributes(i % 10 == 0 ? 1 : 0));
                     }
                 });
@@ -69,20 +69,20 @@ abstract class ThreeNodes {
         return level[0];
     }
 
-    static void assertAgree(SimNode speaker, Owner owner, SimNode... listeners) {
+    static void assertAgree(SimNode speaker, InterestSource source, SimNode... listeners) {
         Map<String, Attributes> expected = new HashMap<>();
         speaker.run(
                 () ->
                         speaker.announcers
-                                .get(owner)
+                                .get(source)
                                 .table()
                                 .wants(Range.ALL)
                                 .forEach(each -> expected.put(each.string(), each.attributes())));
         for (SimNode each : listeners) {
             Set<String> missing = new HashSet<>(expected.keySet());
-            missing.removeAll(each.applied(owner).keySet());
+            missing.removeAll(each.applied(source).keySet());
             assertEquals(Set.of(), missing, "missing on " + each.id);
-            assertEquals(expected, each.applied(owner), "on " + each.id);
+            assertEquals(expected, each.applied(source), "on " + each.id);
         }
     }
 }

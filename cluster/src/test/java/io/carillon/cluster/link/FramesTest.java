@@ -107,10 +107,10 @@ class FramesTest {
                                 11,
                                 List.of(
                                         new Outgoing.Lossy((byte) 1, SimNode.bytes("lossy"), false),
-                                        new Kept((byte) 2, SimNode.bytes("k11")),
+                                        new ReliableMessage((byte) 2, SimNode.bytes("k11")),
                                         new Outgoing.Question(
                                                 (byte) 3, SimNode.bytes("call"), call),
-                                        new Kept((byte) 4, SimNode.bytes("k12")))));
+                                        new ReliableMessage((byte) 4, SimNode.bytes("k12")))));
         assertEquals(FrameType.MESSAGES, frame.get());
         byte[] rest = new byte[frame.remaining()];
         frame.get(rest);

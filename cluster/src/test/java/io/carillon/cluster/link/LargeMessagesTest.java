@@ -112,7 +112,7 @@ class LargeMessagesTest {
     void partsAreJoinedToWhatWasCut() throws Exception {
         byte[] body = new byte[3 * MIB + 5];
         new Random(1).nextBytes(body);
-        MessagesFrame whole = new MessagesFrame(1, List.of(new Kept((byte) 1, body)));
+        MessagesFrame whole = new MessagesFrame(1, List.of(new ReliableMessage((byte) 1, body)));
         PartFrame.Cutter cutter = new PartFrame.Cutter(true);
         PartFrame.Joiner joiner = new PartFrame.Joiner(whole.lengthBytes());
         List<ByteBuffer> parts = new ArrayList<>();

@@ -156,9 +156,9 @@ final class SimNode implements PeerHandler, PeerListener {
     }
 
     @Override
-    public void returned(NodeId peer, List<Kept> messages) {
+    public void returned(NodeId peer, List<ReliableMessage> messages) {
         events.add("returned " + peer + " " + messages.size());
-        for (Kept each : messages) {
+        for (ReliableMessage each : messages) {
             String text = new String(each.body(), StandardCharsets.UTF_8);
             returned.add(text);
             returnedTap.accept(text);

@@ -39,25 +39,25 @@ public final class Cases {
         return new NodeId("node-" + number);
     }
 
-    public static Home home(int number) {
-        return home(number, "");
+    public static NodePlacement placement(int number) {
+        return placement(number, "");
     }
 
-    public static Home home(int number, String zone) {
-        return new Home(new Voter(node(number), new DiskId(0, number)), zone);
+    public static NodePlacement placement(int number, String zone) {
+        return new NodePlacement(new Voter(node(number), new DiskId(0, number)), zone);
     }
 
-    public static List<Home> homes(int count) {
-        return IntStream.range(0, count).mapToObj(Cases::home).toList();
+    public static List<NodePlacement> homes(int count) {
+        return IntStream.range(0, count).mapToObj(Cases::placement).toList();
     }
 
     /** Homes spread evenly over some zones. */
-    public static List<Home> homes(int count, int zones) {
-        return IntStream.range(0, count).mapToObj(i -> home(i, "zone-" + i % zones)).toList();
+    public static List<NodePlacement> homes(int count, int zones) {
+        return IntStream.range(0, count).mapToObj(i -> placement(i, "zone-" + i % zones)).toList();
     }
 
     static List<Voter> voters(int... nodes) {
-        return Arrays.stream(nodes).mapToObj(i -> home(i).voter()).toList();
+        return Arrays.stream(nodes).mapToObj(i -> placement(i).voter()).toList();
     }
 
     /** What the leader says of its shard, in generation 1: all others are in sync. */
@@ -92,10 +92,10 @@ public final class Cases {
     }
 
     /** The difference between the highest and the lowest load of these homes. */
-    static int unevenness(List<Home> homes, Map<NodeId, Integer> loads) {
+    static int unevenness(List<NodePlacement> homes, Map<NodeId, Integer> loads) {
         var stats =
                 homes.stream()
-                        .mapToInt(home -> loads.getOrDefault(home.node(), 0))
+                        .mapToInt(placement -> loads.getOrDefault(placement.node(), 0))
                         .summaryStatistics();
         return stats.getMax() - stats.getMin();
     }

@@ -26,7 +26,7 @@ class ShardMapTest {
     @MethodSource("io.carillon.cluster.ownership.Cases#seeds")
     void isEvenWithoutZones(long seed) {
         RandomGenerator random = Cases.random(seed);
-        List<Home> homes = Cases.homes(1 + random.nextInt(12));
+        List<NodePlacement> homes = Cases.homes(1 + random.nextInt(12));
         int shards = 1 + random.nextInt(100);
         int replicas = 1 + random.nextInt(5);
         ShardMap map = ShardMap.place(shards, replicas, homes);
@@ -42,7 +42,7 @@ class ShardMapTest {
     @ParameterizedTest
     @MethodSource("io.carillon.cluster.ownership.Cases#seeds")
     void dependsOnNamesOnly(long seed) {
-        List<Home> homes = new ArrayList<>(Cases.homes(7, 3));
+        List<NodePlacement> homes = new ArrayList<>(Cases.homes(7, 3));
         ShardMap map = ShardMap.place(16, 3, homes);
         Collections.shuffle(homes, new Random(seed));
         assertEquals(map, ShardMap.place(16, 3, homes));
@@ -53,15 +53,16 @@ class ShardMapTest {
     void spreadsOverZonesAsFarAsThereAre(long seed) {
         RandomGenerator random = Cases.random(seed);
         int zones = 1 + random.nextInt(5);
-        List<Home> homes = new ArrayList<>();
+        List<NodePlacement> homes = new ArrayList<>();
         int nodes = zones + random.nextInt(8);
         for (int i = 0; i < nodes; i++) {
             int zone = i < zones ? i : random.nextInt(zones);
-            homes.add(Cases.home(i, "zone-" + zone));
+            homes.add(Cases.placement(i, "zone-" + zone));
         }
         int replicas = 1 + random.nextInt(5);
         ShardMap map = ShardMap.place(1 + random.nextInt(64), replicas, homes);
-        Map<String, List<Home>> byZone = homes.stream().collect(Collectors.groupingBy(Home::zone));
+        Map<String, List<NodePlacement>> byZone =
+                homes.stream().collect(Collectors.groupingBy(NodePlacement::zone));
         for (List<Voter> voters : map.voters()) {
             assertEquals(mostEven(byZone, voters.size()), zoneCounts(homes, voters));
         }
@@ -77,7 +78,7 @@ class ShardMapTest {
     @ParameterizedTest
     @CsvSource({"16, 3, 3, 3", "16, 3, 6, 3", "16, 3, 9, 3", "64, 3, 6, 2", "32, 2, 8, 4"})
     void isEvenOverEqualZones(int shards, int replicas, int nodes, int zones) {
-        List<Home> homes = Cases.homes(nodes, zones);
+        List<NodePlacement> homes = Cases.homes(nodes, zones);
         ShardMap map = ShardMap.place(shards, replicas, homes);
         assertTrue(Cases.unevenness(homes, Cases.replicas(map.voters())) <= 1, map::toString);
     }
@@ -112,7 +113,7 @@ class ShardMapTest {
     @Test
     void refusesHomesThatAreNone() {
         assertThrows(IllegalArgumentException.class, () -> ShardMap.place(1, 1, List.of()));
-        List<Home> twice = List.of(Cases.home(1), Cases.home(1, "elsewhere"));
+        List<NodePlacement> twice = List.of(Cases.placement(1), Cases.placement(1, "elsewhere"));
         assertThrows(IllegalArgumentException.class, () -> ShardMap.place(1, 1, twice));
     }
 
@@ -122,16 +123,16 @@ class ShardMapTest {
         assertEquals(Cases.voters(0), map.voters(new ShardId(1)));
     }
 
-    private static List<Integer> zoneCounts(List<Home> homes, List<Voter> voters) {
+    private static List<Integer> zoneCounts(List<NodePlacement> homes, List<Voter> voters) {
         Map<String, Integer> counts = new HashMap<>();
         homes.stream()
-                .filter(home -> voters.contains(home.voter()))
-                .forEach(home -> counts.merge(home.zone(), 1, Integer::sum));
+                .filter(placement -> voters.contains(placement.voter()))
+                .forEach(placement -> counts.merge(placement.zone(), 1, Integer::sum));
         return counts.values().stream().sorted().toList();
     }
 
     /** Seats voters one by one in the emptiest zone that has a free node. */
-    private static List<Integer> mostEven(Map<String, List<Home>> byZone, int voters) {
+    private static List<Integer> mostEven(Map<String, List<NodePlacement>> byZone, int voters) {
         Map<String, Integer> counts = new HashMap<>();
         for (int i = 0; i < voters; i++) {
             byZone.keySet().stream()

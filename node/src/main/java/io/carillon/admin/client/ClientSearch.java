@@ -1,8 +1,8 @@
 package io.carillon.admin.client;
 
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.LedShards;
-import io.carillon.admin.reply.Shown;
 import io.carillon.api.Glob;
 import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
@@ -66,7 +66,7 @@ final class ClientSearch {
             }
         }
         return ClientIds.newBuilder()
-                .addAllClientIds(page.things(String::length, Shown.PAGE_BYTES))
+                .addAllClientIds(page.things(String::length, AdminViews.PAGE_BYTES))
                 .setMore(page.hasMore())
                 .setCoverage(led.coverage(covered))
                 .build();

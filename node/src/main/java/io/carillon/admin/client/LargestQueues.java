@@ -1,8 +1,8 @@
 package io.carillon.admin.client;
 
 import com.google.rpc.Code;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
-import io.carillon.admin.reply.Shown;
 import io.carillon.api.Glob;
 import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
@@ -59,7 +59,7 @@ final class LargestQueues {
         var answer =
                 io.carillon.api.between.LargestQueues.newBuilder().setShards(sessions.shardCount());
         for (Waiting each :
-                largest.things(one -> one.client().clientId().length(), Shown.PAGE_BYTES)) {
+                largest.things(one -> one.client().clientId().length(), AdminViews.PAGE_BYTES)) {
             answer.addQueues(
                     QueueBytes.newBuilder()
                             .setClientId(each.client().clientId())

@@ -1,6 +1,6 @@
 package io.carillon.admin.client;
 
-import io.carillon.admin.reply.Shown;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.Connection;
 import io.carillon.api.v1.Queue;
@@ -34,7 +34,7 @@ final class Parts {
                     .forEach(
                             each ->
                                     client.addSubscriptions(
-                                            Shown.subscription(clientId, each, node)));
+                                            AdminViews.subscription(clientId, each, node)));
         }
         return client.build();
     }
@@ -47,7 +47,7 @@ final class Parts {
                         .setListener(info.identity().listener())
                         .setAddress(ClientAddress.text(info.identity().address()))
                         .setProtocol(version(info.version()))
-                        .setSince(Shown.time(info.sinceMillis()))
+                        .setSince(AdminViews.time(info.sinceMillis()))
                         .setReceiveMaximum(info.receiveMaximum())
                         .setMessagesIn(traffic.messagesIn())
                         .setMessagesOut(traffic.messagesOut())
@@ -58,7 +58,7 @@ final class Parts {
             connection.setUserName(info.identity().userName());
         }
         if (info.keepAliveSeconds() > 0) {
-            connection.setKeepAlive(Shown.seconds(info.keepAliveSeconds()));
+            connection.setKeepAlive(AdminViews.seconds(info.keepAliveSeconds()));
         }
         if (info.tls() != null) {
             connection.setTls(info.tls());
@@ -74,7 +74,7 @@ final class Parts {
         Client.Builder client = Client.newBuilder().setClientId(info.clientId());
         SessionRow row = info.row();
         if (row != null && row.will() != null) {
-            client.setWill(Shown.will(row.will()));
+            client.setWill(AdminViews.will(row.will()));
         }
         QueueSize queue = info.queue();
         if (row != null && row.durable() && queue != null) {
@@ -85,7 +85,7 @@ final class Parts {
                     .forEach(
                             each ->
                                     client.addSubscriptions(
-                                            Shown.subscription(info.clientId(), each, node)));
+                                            AdminViews.subscription(info.clientId(), each, node)));
         }
         return client.build();
     }
@@ -96,10 +96,10 @@ final class Parts {
             session.setUserName(row.userName());
         }
         if (row.expirySeconds() < ConnectProperties.NEVER_EXPIRES) {
-            session.setExpiry(Shown.seconds(row.expirySeconds()));
+            session.setExpiry(AdminViews.seconds(row.expirySeconds()));
         }
         if (!row.live()) {
-            session.setAwaySince(Shown.time(row.detachedAtMillis()));
+            session.setAwaySince(AdminViews.time(row.detachedAtMillis()));
         }
         return session.build();
     }

@@ -1,8 +1,8 @@
 package io.carillon.admin.client;
 
 import com.google.rpc.Code;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
-import io.carillon.admin.reply.Shown;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.DeleteSessionResponse;
 import io.carillon.api.v1.ListQueueRequest;
@@ -44,12 +44,13 @@ final class Queues {
                 page.addMessages(shown);
                 from = entry.seq() + 1;
                 bytes += shown.getSerializedSize();
-                if (bytes > Shown.PAGE_BYTES) {
+                if (bytes > AdminViews.PAGE_BYTES) {
                     break;
                 }
             }
             boolean full =
-                    bytes > Shown.PAGE_BYTES || page.getMessagesCount() == request.getPageSize();
+                    bytes > AdminViews.PAGE_BYTES
+                            || page.getMessagesCount() == request.getPageSize();
             if (read.entries().isEmpty() || from >= read.endSeq()) {
                 return page.build();
             }
@@ -72,7 +73,8 @@ final class Queues {
         QueuedMessage.Builder shown =
                 QueuedMessage.newBuilder().setPlace(entry.seq()).setInFlight(sent);
         if (entry.message() != null) {
-            shown.setMessage(Shown.message(entry.message(), entry.qos(), entry.retain(), payload));
+            shown.setMessage(
+                    AdminViews.message(entry.message(), entry.qos(), entry.retain(), payload));
         }
         return shown.build();
     }

@@ -1,22 +1,22 @@
 package io.carillon.admin.explain;
 
-import io.carillon.admin.reply.Shown;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.v1.Decision;
-import io.carillon.session.Decision.Reason;
+import io.carillon.session.DropRecord.Reason;
 
 /** Decisions of sessions, as people read them. */
 public final class DecisionText {
     private DecisionText() {}
 
     /** A decision of this node against a client. */
-    public static Decision of(String node, String clientId, io.carillon.session.Decision decision) {
+    public static Decision of(String node, String clientId, io.carillon.session.DropRecord drop) {
         return Decision.newBuilder()
-                .setTime(Shown.time(decision.lastMillis()))
-                .setTopic(decision.topic())
-                .setQos(decision.qos().level())
-                .setOutcome(decision.reason().label())
-                .setText(text(decision.reason(), clientId))
-                .setTimes(decision.times())
+                .setTime(AdminViews.time(drop.lastMillis()))
+                .setTopic(drop.topic())
+                .setQos(drop.qos().level())
+                .setOutcome(drop.reason().label())
+                .setText(text(drop.reason(), clientId))
+                .setTimes(drop.times())
                 .setNode(node)
                 .setClientId(clientId)
                 .build();

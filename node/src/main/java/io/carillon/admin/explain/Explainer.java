@@ -5,21 +5,21 @@ import static io.carillon.admin.explain.Steps.Check.AUTHORIZATION;
 import static io.carillon.admin.explain.Steps.Check.PACKET_SIZE;
 
 import com.google.rpc.Code;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
-import io.carillon.admin.reply.Shown;
 import io.carillon.api.Refused;
 import io.carillon.api.between.MessagePath;
 import io.carillon.api.between.SessionHere;
 import io.carillon.api.v1.ExplainRequest;
-import io.carillon.auth.Ruling;
-import io.carillon.delivery.Ways;
+import io.carillon.auth.AccessDecision;
+import io.carillon.delivery.ShardDelivery;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.ConnectionState;
-import io.carillon.net.Endings;
-import io.carillon.session.Decision;
+import io.carillon.net.DisconnectHistory;
+import io.carillon.session.DropRecord;
 import io.carillon.shard.SessionAdmin;
 import io.carillon.shard.SessionState;
 import io.carillon.topic.FilterMatcher;
@@ -35,7 +35,7 @@ public final class Explainer {
     private final Routes routes;
     private final ConnectionAdmin connections;
     private final SessionAdmin sessions;
-    private final Ways ways;
+    private final ShardDelivery shardDelivery;
 
     public Explainer(
             String node,
@@ -43,13 +43,13 @@ public final class Explainer {
             Routes routes,
             ConnectionAdmin connections,
             SessionAdmin sessions,
-            Ways ways) {
+            ShardDelivery shardDelivery) {
         this.node = node;
         this.trie = trie;
         this.routes = routes;
         this.connections = connections;
         this.sessions = sessions;
-        this.ways = ways;
+        this.shardDelivery = shardDelivery;
     }
 
     /**
@@ -79,7 +79,7 @@ public final class Explainer {
             return;
         }
         path.setHasPublisher(true);
-        Ruling publishing = state.publishing();
+        AccessDecision publishing = state.publishing();
         if (publishing.allowed()) {
             steps.passes(
                     AUTHORIZATION,
@@ -124,7 +124,7 @@ public final class Explainer {
             recent(id, asked.topic(), session.decisions(), path);
         }
         if (connection == null || connection.session() == null) {
-            var lost = Await.answer(ways.lost(sessions.shardOf(id)));
+            var lost = Await.answer(shardDelivery.lost(sessions.shardOf(id)));
             recent(id, asked.topic(), lost, path);
         }
         ended(id, path);
@@ -146,7 +146,7 @@ public final class Explainer {
     }
 
     private void ended(String clientId, MessagePath.Builder path) {
-        Endings.Ending ending = connections.lastEnding(clientId);
+        DisconnectHistory.Ending ending = connections.lastEnding(clientId);
         if (ending != null) {
             path.addEnds(ending(ending));
         }
@@ -163,7 +163,7 @@ public final class Explainer {
                         + state.identity().listener()
                         + " as "
                         + user(state));
-        Ruling receiving = state.receiving();
+        AccessDecision receiving = state.receiving();
         if (receiving.allowed() && !receiving.by().isEmpty()) {
             steps.passes(AUTHORIZATION, id + " may get " + asked.topic() + receiving.inBrackets());
         } else if (!receiving.allowed()) {
@@ -190,29 +190,29 @@ public final class Explainer {
 
     /** Those that have to do with the topic. */
     private void recent(
-            String clientId, Topic topic, List<Decision> decisions, MessagePath.Builder path) {
-        for (Decision decision : decisions) {
-            if (concerns(decision, topic)) {
-                path.addRecent(DecisionText.of(node, clientId, decision));
+            String clientId, Topic topic, List<DropRecord> decisions, MessagePath.Builder path) {
+        for (DropRecord drop : decisions) {
+            if (concerns(drop, topic)) {
+                path.addRecent(DecisionText.of(node, clientId, drop));
             }
         }
     }
 
-    private static boolean concerns(Decision decision, Topic topic) {
-        if (decision.reason() != Decision.Reason.SUBSCRIPTION_REFUSED) {
-            return decision.topic().equals(Decision.shortened(topic.name()));
+    private static boolean concerns(DropRecord drop, Topic topic) {
+        if (drop.reason() != DropRecord.Reason.SUBSCRIPTION_REFUSED) {
+            return drop.topic().equals(DropRecord.shortened(topic.name()));
         }
         try {
-            return new FilterMatcher(TopicFilter.of(decision.topic())).matches(topic);
+            return new FilterMatcher(TopicFilter.of(drop.topic())).matches(topic);
         } catch (InvalidTopic _) {
             return true; // that is why it was refused
         }
     }
 
-    private io.carillon.api.v1.Decision ending(Endings.Ending ending) {
+    private io.carillon.api.v1.Decision ending(DisconnectHistory.Ending ending) {
         String what = ending.accepted() ? "its connection ended: " : "it was not let in: ";
         return io.carillon.api.v1.Decision.newBuilder()
-                .setTime(Shown.time(ending.atMillis()))
+                .setTime(AdminViews.time(ending.atMillis()))
                 .setOutcome(ending.accepted() ? "disconnected" : "connect-refused")
                 .setText(what + ending.cause())
                 .setTimes(1)

@@ -2,8 +2,8 @@ package io.carillon.admin.explain;
 
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.Match;
+import io.carillon.topic.RemoteSubscribers;
 import io.carillon.topic.SharedGroup;
-import io.carillon.topic.StandIn;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
 import java.util.ArrayList;
@@ -51,7 +51,8 @@ record Receivers(@Nullable Target own, List<Turn> turns) {
                         .map(Target::subscriber)
                         .filter(each -> !each.equals(target.subscriber()))
                         .toList();
-        List<Subscriber> here = others.stream().filter(each -> !(each instanceof StandIn)).toList();
+        List<Subscriber> here =
+                others.stream().filter(each -> !(each instanceof RemoteSubscribers)).toList();
         return new Turn(
                 filter,
                 target,

@@ -1,8 +1,8 @@
 package io.carillon.admin.explain;
 
 import io.carillon.api.between.MessagePath;
-import io.carillon.topic.LaneTargets;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
 import io.carillon.topic.Subscriber;
@@ -17,12 +17,12 @@ import java.util.function.Function;
  *
  * @param node names the node where a transient subscriber, or its stand-in, has its connection
  */
-public record Routes(Lanes lanes, Function<Subscriber, String> node) {
+public record Routes(DeliveryLoops lanes, Function<Subscriber, String> node) {
 
     void add(Match match, MessagePath.Builder path) {
         Set<String> nodes = new TreeSet<>();
         Set<Integer> shards = new TreeSet<>();
-        for (LaneTargets lane : match.lanes()) {
+        for (LoopTargets lane : match.lanes()) {
             add(anyOf(lane.targets()), nodes, shards); // all of a lane are in one place
         }
         for (SharedGroup group : match.groups()) {

@@ -1,11 +1,11 @@
 package io.carillon.admin.message;
 
-import io.carillon.admin.reply.Shown;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.MessageFeed;
 import io.carillon.api.v1.Message;
 import io.carillon.api.v1.SubscribeEvent;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.lane.LaneSubscriber;
+import io.carillon.net.lane.LoopSubscriber;
 import io.carillon.shard.Publication;
 import io.carillon.topic.Target;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * An operator's subscription: a transient subscriber without a client. What comes faster than it is
  * taken is dropped and counted, above 10,000 messages or 16 MiB that wait.
  */
-final class Feed implements LaneSubscriber, MessageFeed {
+final class Feed implements LoopSubscriber, MessageFeed {
     private static final int MESSAGES_MAX = 10_000;
     private static final long BYTES_MAX = 16L << 20;
 
@@ -64,7 +64,8 @@ final class Feed implements LaneSubscriber, MessageFeed {
     public SubscribeEvent next() throws InterruptedException {
         Publication next = waiting.take();
         waitingBytes.addAndGet(-next.message().bytes());
-        Message.Builder message = Shown.message(next.message(), next.qos(), next.retain(), true);
+        Message.Builder message =
+                AdminViews.message(next.message(), next.qos(), next.retain(), true);
         if (next.publisherId() != null) {
             message.setPublisher(next.publisherId());
         }

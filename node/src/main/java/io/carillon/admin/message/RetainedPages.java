@@ -1,7 +1,7 @@
 package io.carillon.admin.message;
 
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.LedShards;
-import io.carillon.admin.reply.Shown;
 import io.carillon.api.Refused;
 import io.carillon.api.TopicOrder;
 import io.carillon.api.between.RetainedMessages;
@@ -47,11 +47,12 @@ final class RetainedPages {
         int bytes = 0;
         while (!readers.isEmpty()
                 && page.getMessagesCount() < request.getPageSize()
-                && bytes <= Shown.PAGE_BYTES) {
+                && bytes <= AdminViews.PAGE_BYTES) {
             RetainedReader first = readers.remove();
             RetainedRow row = first.take();
             Message shown =
-                    Shown.message(row.message(), row.qos(), true, request.getPayloads()).build();
+                    AdminViews.message(row.message(), row.qos(), true, request.getPayloads())
+                            .build();
             page.addMessages(shown);
             bytes += shown.getSerializedSize();
             add(first, readers);

@@ -1,8 +1,8 @@
 package io.carillon.admin.message;
 
 import com.google.rpc.Code;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
-import io.carillon.admin.reply.Shown;
 import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.ReadRetained;
@@ -100,7 +100,8 @@ final class RetainedSlices {
                                         .setMessages(sum.messages)
                                         .setBytes(sum.bytes)));
         slice.addAllLargest(
-                largest.things(io.carillon.api.v1.Message::getSerializedSize, Shown.PAGE_BYTES));
+                largest.things(
+                        io.carillon.api.v1.Message::getSerializedSize, AdminViews.PAGE_BYTES));
         if (last != null && reader.hasNext()) {
             slice.setAfter(last.name());
         }
@@ -109,7 +110,7 @@ final class RetainedSlices {
 
     /** What is small of it: the largest ones are held until all have been seen. */
     private static io.carillon.api.v1.Message brief(RetainedRow row) {
-        return Shown.message(row.message(), row.qos(), true, false)
+        return AdminViews.message(row.message(), row.qos(), true, false)
                 .clearUserProperties()
                 .clearCorrelationData()
                 .build();

@@ -1,7 +1,7 @@
 package io.carillon.admin.message;
 
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.LedShards;
-import io.carillon.admin.reply.Shown;
 import io.carillon.api.Glob;
 import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
@@ -65,8 +65,9 @@ final class SubscriptionSearch {
                 });
         Subscriptions.Builder answer =
                 Subscriptions.newBuilder().setCoverage(led.coverage(led.now()));
-        for (Found each : page.things(Found::bytes, Shown.PAGE_BYTES)) {
-            answer.addSubscriptions(Shown.subscription(each.clientId(), each.subscription(), node));
+        for (Found each : page.things(Found::bytes, AdminViews.PAGE_BYTES)) {
+            answer.addSubscriptions(
+                    AdminViews.subscription(each.clientId(), each.subscription(), node));
         }
         return answer.setMore(page.hasMore()).build();
     }

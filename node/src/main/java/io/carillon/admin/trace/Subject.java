@@ -11,7 +11,7 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Unsubscribe;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.Watcher.Party;
 import io.carillon.topic.FilterMatcher;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +58,8 @@ record Subject(
         return has(client, clientId(client, packet)) && hasTopic(packet);
     }
 
-    boolean has(Party client, Decision decision) {
-        return has(client, client.clientId()) && hasTopic(decision.topic());
+    boolean has(Party client, DropRecord drop) {
+        return has(client, client.clientId()) && hasTopic(drop.topic());
     }
 
     /** Before CONNECT is handled only the packet knows who it is. */

@@ -3,14 +3,14 @@ package io.carillon.admin.trace;
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
 import io.carillon.admin.explain.DecisionText;
-import io.carillon.admin.reply.Shown;
+import io.carillon.admin.reply.AdminViews;
 import io.carillon.api.Refused;
 import io.carillon.api.between.Traced;
 import io.carillon.api.v1.TraceEvent;
 import io.carillon.api.v1.TraceEvent.Direction;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.Watcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,9 +47,9 @@ final class Trace implements Watcher {
     }
 
     @Override
-    public void decided(Party client, Decision decision) {
-        if (subject.has(client, decision)) {
-            add(() -> event(client, decision));
+    public void decided(Party client, DropRecord drop) {
+        if (subject.has(client, drop)) {
+            add(() -> event(client, drop));
         }
     }
 
@@ -112,19 +112,19 @@ final class Trace implements Watcher {
         return event.build();
     }
 
-    private TraceEvent event(Party client, Decision decision) {
+    private TraceEvent event(Party client, DropRecord drop) {
         String id = client.clientId();
         return event(id)
                 .setDirection(Direction.DECISION)
-                .setTopic(decision.topic())
-                .setQos(decision.qos().level())
-                .setText(DecisionText.of(node, id, decision).getText())
+                .setTopic(drop.topic())
+                .setQos(drop.qos().level())
+                .setText(DecisionText.of(node, id, drop).getText())
                 .build();
     }
 
     private TraceEvent.Builder event(String clientId) {
         return TraceEvent.newBuilder()
-                .setTime(Shown.time(System.currentTimeMillis()))
+                .setTime(AdminViews.time(System.currentTimeMillis()))
                 .setNode(node)
                 .setClientId(clientId);
     }

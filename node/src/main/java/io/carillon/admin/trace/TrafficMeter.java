@@ -8,7 +8,7 @@ import io.carillon.api.between.Traffic;
 import io.carillon.api.v1.NodeRates;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -23,7 +23,7 @@ public final class TrafficMeter {
 
     private final String node;
     private final BrokerMetrics metrics;
-    private final IoLanes lanes;
+    private final EventLoopDeliveries lanes;
     private final Watchers watchers;
     private final ScheduledExecutorService timer;
     private final OperatingSystemMXBean system =
@@ -32,7 +32,7 @@ public final class TrafficMeter {
     public TrafficMeter(
             String node,
             BrokerMetrics metrics,
-            IoLanes lanes,
+            EventLoopDeliveries lanes,
             Watchers watchers,
             ScheduledExecutorService timer) {
         this.node = node;

@@ -4,7 +4,7 @@ import io.carillon.api.v1.Busy;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.Watcher;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ final class TrafficSample implements Watcher {
     }
 
     @Override
-    public void decided(Party client, Decision decision) {}
+    public void decided(Party client, DropRecord drop) {}
 
     private synchronized void add(String client, boolean received, Message message, int weight) {
         count(clients, client, message, weight);

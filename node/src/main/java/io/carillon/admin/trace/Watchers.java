@@ -2,8 +2,8 @@ package io.carillon.admin.trace;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.net.lane.IoLanes;
-import io.carillon.session.Decision;
+import io.carillon.net.lane.EventLoopDeliveries;
+import io.carillon.session.DropRecord;
 import io.carillon.session.Watcher;
 import io.carillon.shard.Shards;
 import java.util.ArrayList;
@@ -21,16 +21,16 @@ public final class Watchers {
         }
 
         @Override
-        public void decided(Party client, Decision decision) {
-            each.forEach(watcher -> watcher.decided(client, decision));
+        public void decided(Party client, DropRecord drop) {
+            each.forEach(watcher -> watcher.decided(client, drop));
         }
     }
 
-    private final IoLanes lanes;
+    private final EventLoopDeliveries lanes;
     private final Shards shards;
     private final List<Watcher> all = new ArrayList<>();
 
-    public Watchers(IoLanes lanes, Shards shards) {
+    public Watchers(EventLoopDeliveries lanes, Shards shards) {
         this.lanes = lanes;
         this.shards = shards;
     }

@@ -1,9 +1,9 @@
 package io.carillon.auth.acl;
 
 import io.carillon.api.text.TextFile;
+import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
-import io.carillon.auth.Ruling;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
@@ -136,13 +136,13 @@ public final class AclFile implements Authorizer {
     }
 
     @Override
-    public Ruling whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
+    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
         Rules current = rules;
         return current.whyPublish(subject(current, identity), topic.name(), qos, retain);
     }
 
     @Override
-    public Ruling whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
+    public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
         Rules current = rules;
         return current.whySubscribe(subject(current, identity), filter.pattern(), qos);
     }

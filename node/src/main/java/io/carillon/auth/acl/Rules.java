@@ -1,6 +1,6 @@
 package io.carillon.auth.acl;
 
-import io.carillon.auth.Ruling;
+import io.carillon.auth.AccessDecision;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.topic.TopicSets;
@@ -146,41 +146,41 @@ final class Rules {
     }
 
     /** What {@link #mayPublish} answers, and by which rule. */
-    Ruling whyPublish(Subject subject, String topic, QoS qos, boolean retain) {
+    AccessDecision whyPublish(Subject subject, String topic, QoS qos, boolean retain) {
         Rule denial = publishDenial(subject, topic);
         if (denial != null) {
-            return ruling(false, denial);
+            return decision(false, denial);
         }
         Rule grant = publishGrant(subject, topic, qos, retain);
         if (grant != null) {
-            return ruling(true, grant);
+            return decision(true, grant);
         }
         Rule lesser = publishGrant(subject, topic, QoS.AT_MOST_ONCE, false);
-        return lesser != null ? ruling(false, lesser) : nothingAllows(topic);
+        return lesser != null ? decision(false, lesser) : nothingAllows(topic);
     }
 
     /** What {@link #maySubscribe} answers, and by which rule. */
-    Ruling whySubscribe(Subject subject, String filter, QoS qos) {
+    AccessDecision whySubscribe(Subject subject, String filter, QoS qos) {
         Rule denial = subscribeDenial(subject, filter);
         if (denial != null) {
-            return ruling(false, denial);
+            return decision(false, denial);
         }
         Rule grant = subscribeGrant(subject, filter, qos);
         if (grant != null) {
-            return ruling(true, grant);
+            return decision(true, grant);
         }
         Rule lesser = subscribeAllowed.find(subject, rule -> rule.meets(subject, filter));
-        return lesser != null ? ruling(false, lesser) : nothingAllows(filter);
+        return lesser != null ? decision(false, lesser) : nothingAllows(filter);
     }
 
-    private Ruling ruling(boolean allowed, Rule rule) {
+    private AccessDecision decision(boolean allowed, Rule rule) {
         boolean less = rule.allows() && !allowed;
-        return new Ruling(
+        return new AccessDecision(
                 allowed,
                 file + ":" + rule.line() + ": " + rule + (less ? ", which is not enough" : ""));
     }
 
-    private Ruling nothingAllows(String topics) {
-        return new Ruling(false, "no rule of " + file + " allows " + topics);
+    private AccessDecision nothingAllows(String topics) {
+        return new AccessDecision(false, "no rule of " + file + " allows " + topics);
     }
 }

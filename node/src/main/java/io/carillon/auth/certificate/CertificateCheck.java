@@ -1,9 +1,9 @@
 package io.carillon.auth.certificate;
 
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
 import io.carillon.config.CertificateConfig;
 import io.carillon.config.CertificateName;
 import io.carillon.loop.AnyThread;
@@ -27,25 +27,25 @@ public record CertificateCheck(CertificateConfig config) implements CredentialCh
     }
 
     @Override
-    public void check(Login login, Consumer<Optional<Verdict.Final>> answer) {
+    public void check(Login login, Consumer<Optional<AuthResult.Final>> answer) {
         answer.accept(login.isCertified() ? Optional.ofNullable(judge(login)) : Optional.empty());
     }
 
     /** Why a client may not have its client id, however it proves who it is; null if it may. */
-    Verdict.@Nullable Refused refusal(Login login) {
+    AuthResult.@Nullable Refused refusal(Login login) {
         if (!login.isCertified() || config.clientId() == CertificateName.NONE) {
             return null;
         }
         List<String> names = CertificateNames.of(login, config.clientId());
         return names.contains(login.clientId())
                 ? null
-                : new Verdict.Refused(
+                : new AuthResult.Refused(
                         ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
                         "its certificate is for another client id: " + names);
     }
 
-    private Verdict.@Nullable Final judge(Login login) {
-        Verdict.Refused refusal = refusal(login);
+    private AuthResult.@Nullable Final judge(Login login) {
+        AuthResult.Refused refusal = refusal(login);
         if (refusal != null) {
             return refusal;
         }
@@ -54,7 +54,7 @@ public record CertificateCheck(CertificateConfig config) implements CredentialCh
         }
         List<String> names = CertificateNames.of(login, config.userName());
         return names.isEmpty()
-                ? new Verdict.Refused(
+                ? new AuthResult.Refused(
                         ReasonCode.NOT_AUTHORIZED,
                         "its certificate has no "
                                 + config.userName()
@@ -62,6 +62,6 @@ public record CertificateCheck(CertificateConfig config) implements CredentialCh
                                         .toLowerCase(Locale.ROOT)
                                         .replace('_', '-')
                                 + " to name the user by (auth.certificate.userName)")
-                : new Verdict.Accepted(Identity.of(names.getFirst(), login));
+                : new AuthResult.Accepted(Identity.of(names.getFirst(), login));
     }
 }

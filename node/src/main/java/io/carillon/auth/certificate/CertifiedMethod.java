@@ -1,8 +1,8 @@
 package io.carillon.auth.certificate;
 
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
 import io.carillon.loop.AnyThread;
 
 /** A method of enhanced authentication for clients whose certificate is for their client id. */
@@ -16,7 +16,7 @@ public record CertifiedMethod(EnhancedAuthenticator proof, CertificateCheck cert
 
     @Override
     public Exchange begin(Login login) {
-        Verdict.Refused refusal = certificates.refusal(login);
+        AuthResult.Refused refusal = certificates.refusal(login);
         return refusal == null ? proof.begin(login) : (_, answer) -> answer.accept(refusal);
     }
 }

@@ -9,11 +9,11 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.jwt.SignedJWT;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
-import io.carillon.auth.Verdict;
 import io.carillon.config.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -97,7 +97,7 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
     }
 
     @Override
-    public void check(Login login, Consumer<Optional<Verdict.Final>> answer) {
+    public void check(Login login, Consumer<Optional<AuthResult.Final>> answer) {
         byte[] password = login.password();
         if (password == null || !mayBeToken(password)) {
             answer.accept(Optional.empty());
@@ -117,18 +117,18 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
                     Optional.of(
                             throttled
                                     ? failures.heldOff("too many wrong tokens from its address")
-                                    : new Verdict.Refused(
+                                    : new AuthResult.Refused(
                                             ReasonCode.SERVER_BUSY,
                                             "too many tokens wait to be checked")));
         }
     }
 
     private void answered(
-            Optional<Verdict.Final> verdict,
+            Optional<AuthResult.Final> verdict,
             Login login,
-            Consumer<Optional<Verdict.Final>> answer) {
+            Consumer<Optional<AuthResult.Final>> answer) {
         if (verdict.isPresent()
-                && verdict.get() instanceof Verdict.Refused refused
+                && verdict.get() instanceof AuthResult.Refused refused
                 && refused.reason() == ReasonCode.BAD_USER_NAME_OR_PASSWORD) {
             failures.add(LoginAttempt.of(login, NOBODY, login.password()));
         }
@@ -148,7 +148,7 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
         return dots >= 2;
     }
 
-    private void read(byte[] password, Login login, Consumer<Optional<Verdict.Final>> answer) {
+    private void read(byte[] password, Login login, Consumer<Optional<AuthResult.Final>> answer) {
         JWT token;
         try {
             token = JWTParser.parse(new String(password, StandardCharsets.US_ASCII));
@@ -178,11 +178,11 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
                 .thenAccept(verdict -> answer.accept(Optional.of(verdict)));
     }
 
-    private Verdict.Final judge(SignedJWT token, TrustedKeys trusted, Login login) {
+    private AuthResult.Final judge(SignedJWT token, TrustedKeys trusted, Login login) {
         JWSHeader header = token.getHeader();
         if (trusted.entries().isEmpty()) {
             // Not its credentials' fault: it may come back with them.
-            return new Verdict.Refused(
+            return new AuthResult.Refused(
                     ReasonCode.SERVER_UNAVAILABLE, "there are no keys to verify its token");
         }
         List<Key> keys = trusted.matching(header);

@@ -5,11 +5,11 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.Claims;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
 import io.carillon.config.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -48,7 +48,7 @@ final class TokenRules {
     }
 
     /** Who a client is, by a token whose signature is good. */
-    Verdict.Final judge(JWTClaimsSet token, Login login) {
+    AuthResult.Final judge(JWTClaimsSet token, Login login) {
         try {
             standard.verify(token, null);
             Claims claims = new Claims(token.getClaims());
@@ -56,7 +56,7 @@ final class TokenRules {
             if (names.clientId().isPresent()) {
                 String clientId = claims.text(names.clientId().get());
                 if (!login.clientId().equals(clientId)) {
-                    return new Verdict.Refused(
+                    return new AuthResult.Refused(
                             ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
                             "its token is for client id " + clientId);
                 }
@@ -66,7 +66,7 @@ final class TokenRules {
                 return refused("its token has no claim " + names.userName());
             }
             Grant grant = grant(token, claims);
-            return new Verdict.Accepted(
+            return new AuthResult.Accepted(
                     names.clientId().isPresent()
                             ? Identity.forClientId(user, login, grant)
                             : Identity.of(user, login, grant));
@@ -91,7 +91,7 @@ final class TokenRules {
         return name.isPresent() ? claims.filters(name.get()) : null;
     }
 
-    static Verdict.Refused refused(String cause) {
-        return new Verdict.Refused(ReasonCode.BAD_USER_NAME_OR_PASSWORD, cause);
+    static AuthResult.Refused refused(String cause) {
+        return new AuthResult.Refused(ReasonCode.BAD_USER_NAME_OR_PASSWORD, cause);
     }
 }

@@ -1,14 +1,14 @@
 package io.carillon.auth.password;
 
+import io.carillon.auth.AuthResult;
+import io.carillon.auth.AuthResult.Accepted;
+import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Identity;
 import io.carillon.auth.KeyedHash;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
-import io.carillon.auth.Verdict;
-import io.carillon.auth.Verdict.Accepted;
-import io.carillon.auth.Verdict.Refused;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.util.Optional;
@@ -58,7 +58,7 @@ public final class PasswordCheck implements CredentialCheck {
     }
 
     @Override
-    public void check(Login login, Consumer<Optional<Verdict.Final>> answer) {
+    public void check(Login login, Consumer<Optional<AuthResult.Final>> answer) {
         String name = login.userName();
         if (name == null) {
             answer.accept(Optional.empty());
@@ -102,7 +102,7 @@ public final class PasswordCheck implements CredentialCheck {
         return failures.refusal(attempt);
     }
 
-    private Optional<Verdict.Final> hashed(Login login, String name, byte[] password) {
+    private Optional<AuthResult.Final> hashed(Login login, String name, byte[] password) {
         try {
             Users users = file.users();
             Optional<User> user = users.find(name);
@@ -119,7 +119,7 @@ public final class PasswordCheck implements CredentialCheck {
         }
     }
 
-    private Optional<Verdict.Final> judge(
+    private Optional<AuthResult.Final> judge(
             Login login,
             LoginAttempt attempt,
             Optional<User> user,

@@ -2,15 +2,15 @@ package io.carillon.auth.scram;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.carillon.auth.AuthResult;
+import io.carillon.auth.AuthResult.Accepted;
+import io.carillon.auth.AuthResult.Challenge;
+import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
-import io.carillon.auth.Verdict;
-import io.carillon.auth.Verdict.Accepted;
-import io.carillon.auth.Verdict.Challenge;
-import io.carillon.auth.Verdict.Refused;
 import io.carillon.auth.password.Digests;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.password.ScramKeys;
@@ -45,21 +45,21 @@ final class ScramExchange implements EnhancedAuthenticator.Exchange {
     }
 
     @Override
-    public void step(byte @Nullable [] data, Consumer<Verdict> answer) {
-        Verdict verdict;
+    public void step(byte @Nullable [] data, Consumer<AuthResult> answer) {
+        AuthResult result;
         try {
             Challenged before = challenged;
-            verdict =
+            result =
                     before == null
                             ? challenge(ScramText.First.parse(data))
                             : judge(before, ScramText.Final.parse(data));
         } catch (ScramText.Malformed e) {
-            verdict = new Refused(ReasonCode.PROTOCOL_ERROR, String.valueOf(e.getMessage()));
+            result = new Refused(ReasonCode.PROTOCOL_ERROR, String.valueOf(e.getMessage()));
         }
-        answer.accept(verdict);
+        answer.accept(result);
     }
 
-    private Verdict challenge(ScramText.First first) {
+    private AuthResult challenge(ScramText.First first) {
         Refused heldOff = failures.refusal(attempt(first.user()));
         if (heldOff != null) {
             return heldOff;
@@ -74,7 +74,7 @@ final class ScramExchange implements EnhancedAuthenticator.Exchange {
         return new Challenge(sent.getBytes(UTF_8));
     }
 
-    private Verdict judge(Challenged before, ScramText.Final last) throws ScramText.Malformed {
+    private AuthResult judge(Challenged before, ScramText.Final last) throws ScramText.Malformed {
         String header = before.first().header();
         if (!last.binding().equals(Base64.getEncoder().encodeToString(header.getBytes(UTF_8)))
                 || !last.nonce().equals(before.nonce())) {

@@ -2,11 +2,11 @@ package io.carillon.auth.webhook;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.Claims;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.text.ParseException;
 import java.time.Instant;
@@ -63,21 +63,21 @@ record Answer(Result result, @Nullable String userName, Grant grant) {
     }
 
     /** What it means for that client. */
-    Optional<Verdict.Final> verdict(Login login) {
+    Optional<AuthResult.Final> verdict(Login login) {
         return switch (result) {
             case ALLOW -> {
                 String user = userName != null ? userName : login.userName();
                 yield Optional.of(
                         user == null
                                 ? refused("auth.http allows it and says no user name")
-                                : new Verdict.Accepted(Identity.of(user, login, grant)));
+                                : new AuthResult.Accepted(Identity.of(user, login, grant)));
             }
             case DENY -> Optional.of(refused("auth.http denies it"));
             case IGNORE -> Optional.empty();
         };
     }
 
-    private static Verdict.Refused refused(String cause) {
-        return new Verdict.Refused(ReasonCode.BAD_USER_NAME_OR_PASSWORD, cause);
+    private static AuthResult.Refused refused(String cause) {
+        return new AuthResult.Refused(ReasonCode.BAD_USER_NAME_OR_PASSWORD, cause);
     }
 }

@@ -2,11 +2,11 @@ package io.carillon.auth.webhook;
 
 import io.carillon.api.text.TextFile;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
-import io.carillon.auth.Verdict;
 import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.WebhookConfig;
 import io.carillon.loop.AnyThread;
@@ -68,7 +68,7 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
     }
 
     @Override
-    public void check(Login login, Consumer<Optional<Verdict.Final>> answer) {
+    public void check(Login login, Consumer<Optional<AuthResult.Final>> answer) {
         if (!login.hasCredentials()) {
             answer.accept(Optional.empty());
             return;
@@ -79,7 +79,7 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
         } catch (CharacterCodingException e) {
             answer.accept(
                     Optional.of(
-                            new Verdict.Refused(
+                            new AuthResult.Refused(
                                     ReasonCode.BAD_USER_NAME_OR_PASSWORD,
                                     "its password is not UTF-8, as auth.http needs it")));
             return;
@@ -91,7 +91,7 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
             return;
         }
         LoginAttempt attempt = attempt(login);
-        Verdict.Refused heldOff = failures.refusal(attempt);
+        AuthResult.Refused heldOff = failures.refusal(attempt);
         if (heldOff != null) {
             answer.accept(Optional.of(heldOff));
             return;
@@ -114,7 +114,7 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
         return LoginAttempt.of(login, user == null ? "" : user, login.password());
     }
 
-    private Optional<Verdict.Final> verdict(
+    private Optional<AuthResult.Final> verdict(
             Login login,
             LoginAttempt attempt,
             String hash,
@@ -137,13 +137,13 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
         }
     }
 
-    private Optional<Verdict.Final> silence(String cause) {
+    private Optional<AuthResult.Final> silence(String cause) {
         LOG.warn("{} gave no answer: {}", service, cause);
         return switch (config.silence()) {
             // Not its credentials' fault: it may come back with them.
             case DENY ->
                     Optional.of(
-                            new Verdict.Refused(
+                            new AuthResult.Refused(
                                     ReasonCode.SERVER_UNAVAILABLE, "auth.http gave no answer"));
             case NEXT -> Optional.empty();
         };

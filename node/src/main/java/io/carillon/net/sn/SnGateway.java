@@ -1,9 +1,9 @@
 package io.carillon.net.sn;
 
-import io.carillon.auth.Exclusions;
+import io.carillon.auth.BanCheck;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.lane.IoLane;
-import io.carillon.net.lane.IoLanes;
+import io.carillon.net.lane.EventLoopDeliveries;
+import io.carillon.net.lane.EventLoopDelivery;
 import io.carillon.net.lane.NetCount;
 import io.carillon.net.lane.TurnWriter;
 import io.carillon.net.sn.codec.Forwarded;
@@ -47,9 +47,9 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     private final String listener;
     private final SnSettings settings;
     private final SnCounts counts;
-    private final IoLanes lanes;
+    private final EventLoopDeliveries lanes;
     private final ChannelHandler connections;
-    private final Exclusions exclusions;
+    private final BanCheck banCheck;
     private final Codec codec;
     private final TopicTable.Predefined predefined;
     private final DatagramRate rate;
@@ -61,7 +61,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
 
     // Once the socket is there.
     private @Nullable Channel socket;
-    private @Nullable IoLane lane;
+    private @Nullable EventLoopDelivery lane;
     private @Nullable OpenPublisher publisher;
     private boolean flushing;
     private long quietUntilNanos;
@@ -70,22 +70,22 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
      * The gateway of a listener.
      *
      * @param connections makes the pipeline of each client's connection to the broker
-     * @param exclusions asked about who publishes without a connection
+     * @param banCheck asked about who publishes without a connection
      */
     public SnGateway(
             String listener,
             SnSettings settings,
             SnCounts counts,
-            IoLanes lanes,
+            EventLoopDeliveries lanes,
             ChannelHandler connections,
-            Exclusions exclusions,
+            BanCheck banCheck,
             InstantSource clock) {
         this.listener = listener;
         this.settings = settings;
         this.counts = counts;
         this.lanes = lanes;
         this.connections = connections;
-        this.exclusions = exclusions;
+        this.banCheck = banCheck;
         this.codec = new Codec(clock);
         this.predefined = TopicTable.Predefined.of(settings.predefinedTopics());
         this.rate = new DatagramRate(settings.datagramRateMax(), settings.addresses());
@@ -94,7 +94,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     @Override
     public void channelActive(ChannelHandlerContext context) {
         Channel opened = context.channel();
-        IoLane own = lanes.of((EventLoop) context.executor());
+        EventLoopDelivery own = lanes.of((EventLoop) context.executor());
         socket = opened;
         lane = own;
         quietUntilNanos = own.loop().ticker().nanoTime();
@@ -285,7 +285,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
 
     /** Without a connection it has no client id, and cannot be disconnected. */
     private boolean isBanned(Peer peer) {
-        return exclusions.ofClient("", peer.address()) != null;
+        return banCheck.ofClient("", peer.address()) != null;
     }
 
     private @Nullable String predefinedOrShort(SnTopic topic) {
@@ -373,7 +373,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         return codec;
     }
 
-    IoLane lane() {
+    EventLoopDelivery lane() {
         return Objects.requireNonNull(lane);
     }
 

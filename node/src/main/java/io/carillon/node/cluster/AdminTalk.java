@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Carries what nodes ask each other for the admin API. */
 @AnyThread
 final class AdminTalk implements OtherNodes {
-    private final Post post;
+    private final PeerSender sender;
     private final Supplier<Set<NodeId>> counted;
     private volatile @Nullable Function<byte[], byte[]> answers;
 
@@ -24,25 +24,25 @@ final class AdminTalk implements OtherNodes {
      *
      * @param counted the nodes that the cluster counts, this one among them; any thread
      */
-    AdminTalk(Post post, Switchboard switchboard, Supplier<Set<NodeId>> counted) {
-        this.post = post;
+    AdminTalk(PeerSender sender, PeerMessageDispatcher dispatcher, Supplier<Set<NodeId>> counted) {
+        this.sender = sender;
         this.counted = counted;
-        switchboard.onQuestion(Kind.ADMIN, (_, asked) -> asked(asked));
+        dispatcher.onQuestion(PeerMessageType.ADMIN, (_, asked) -> asked(asked));
     }
 
     @Override
     public List<String> names() {
         Set<NodeId> others = new TreeSet<>(counted.get());
-        others.addAll(post.others());
-        others.remove(post.self());
+        others.addAll(sender.others());
+        others.remove(sender.self());
         return others.stream().map(NodeId::name).toList();
     }
 
     @Override
     public CompletableFuture<byte[]> ask(String node, byte[] question, long millis) {
         NodeId to = new NodeId(node);
-        return post.isThere(to)
-                ? post.ask(to, Kind.ADMIN, question, millis)
+        return sender.isThere(to)
+                ? sender.ask(to, PeerMessageType.ADMIN, question, millis)
                 : CompletableFuture.failedFuture(
                         new IllegalStateException("it is not in reach; does its process run?"));
     }
@@ -58,7 +58,7 @@ final class AdminTalk implements OtherNodes {
             asked.refuse("it is starting");
             return;
         }
-        byte[] question = Switchboard.copy(asked.body());
+        byte[] question = PeerMessageDispatcher.copy(asked.body());
         Thread.ofVirtual().name("admin-answer").start(() -> answer(asked, function, question));
     }
 

@@ -15,27 +15,27 @@ import io.carillon.cluster.membership.MembersListener;
 import io.carillon.cluster.membership.OwnPart;
 import io.carillon.cluster.ownership.DrainReport;
 import io.carillon.cluster.ownership.Leaders;
-import io.carillon.cluster.ownership.founding.Charter;
-import io.carillon.cluster.ownership.founding.FoundingRounds;
-import io.carillon.cluster.ownership.founding.StoredCharter;
+import io.carillon.cluster.ownership.founding.BootstrapLoop;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.replication.raft.StandaloneState;
 import io.carillon.delivery.Router;
 import io.carillon.loop.Loop;
 import io.carillon.net.MessageRouter;
 import io.carillon.peers.Starts;
-import io.carillon.peers.publish.Dispatch;
-import io.carillon.peers.publish.Given;
-import io.carillon.peers.publish.OnceLane;
+import io.carillon.peers.publish.DeduplicatingLoop;
+import io.carillon.peers.publish.PublishDispatcher;
+import io.carillon.peers.publish.SharedDeduplication;
 import io.carillon.peers.retained.RetainedElsewhere;
 import io.carillon.peers.route.Routes;
-import io.carillon.shard.Lane;
-import io.carillon.shard.Publisher;
+import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.RetainedSource;
 import io.carillon.shard.SessionOwner;
+import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
 import io.carillon.shard.Spaces;
 import io.carillon.storage.Space;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -60,31 +60,31 @@ public final class ClusterCore {
 
     private final CoreSettings settings;
     private final CoreHost host;
-    private final LooseEnds ends;
+    private final LateBindings ends;
     private final Loop loop;
-    private final Lanes lanes;
+    private final DeliveryLoops lanes;
     private final Routes routes;
-    private final Presence presence = new Presence();
+    private final LiveIncarnations incarnations = new LiveIncarnations();
     private final Starts starts = new Starts();
-    private final Given given = new Given();
+    private final SharedDeduplication sharedDeduplication = new SharedDeduplication();
     private final Leaderships leaderships;
     private final OtherNodes admin;
     private final ClusterFigures figures;
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final CompletableFuture<String> expelled = new CompletableFuture<>();
 
-    private Inquiry requests = Inquiry.NONE;
+    private OperatorRequests requests = OperatorRequests.NONE;
 
     // From serve on.
     private @Nullable Traffic traffic;
 
-    private volatile @Nullable Holdback holdback;
+    private volatile @Nullable PublishGate publishGate;
 
     // From meet on.
     private @Nullable RouteTalk talk;
     private @Nullable LeaseTalk lease;
-    private @Nullable Farewells farewells;
-    private @Nullable Lookout lookout;
+    private @Nullable DepartedNodes departed;
+    private @Nullable ReadinessMonitor monitor;
     private volatile @Nullable Scaling scaling;
     private volatile @Nullable Members members;
     private @Nullable HandOver handOver;
@@ -100,14 +100,14 @@ public final class ClusterCore {
         this.ends = host.ends();
         this.loop = host.loop();
         int shards = settings.founding().shards();
-        this.lanes = new Lanes(eventLoops, shards);
-        this.routes = new Routes(settings.self(), lanes, loop, presence::has, this::callRoll);
-        presence.joined(settings.source());
+        this.lanes = new DeliveryLoops(eventLoops, shards);
+        this.routes = new Routes(settings.self(), lanes, loop, incarnations::has, this::callRoll);
+        incarnations.joined(settings.source());
         this.figures = new ClusterFigures(host);
-        this.leaderships = Leaderships.of(settings.self(), shards, loop, ends.post());
-        this.admin = new AdminTalk(ends.post(), ends.switchboard(), this::counted);
-        ends.post().over(host.links(), loop);
-        ends.replicas().tell(loop, leaderships.herald());
+        this.leaderships = Leaderships.of(settings.self(), shards, loop, ends.sender());
+        this.admin = new AdminTalk(ends.sender(), ends.dispatcher(), this::counted);
+        ends.sender().over(host.links(), loop);
+        ends.replicas().tell(loop, leaderships.announcer());
     }
 
     public Routes routes() {
@@ -116,12 +116,14 @@ public final class ClusterCore {
 
     /** Retained messages, wherever their shards are led. */
     public RetainedSource retained(Supplier<Shards> all) {
-        return new RetainedElsewhere(loop, all, ends.post(), leaderships.book());
+        return new RetainedElsewhere(loop, all, ends.sender(), leaderships.book());
     }
 
     /** The lanes, each of which lets an exactly-once message through once. Any thread. */
-    public List<Lane> once(List<? extends Lane> eventLoops) {
-        return eventLoops.stream().<Lane>map(each -> new OnceLane(each, given)).toList();
+    public List<DeliveryLoop> once(List<? extends DeliveryLoop> eventLoops) {
+        return eventLoops.stream()
+                .<DeliveryLoop>map(each -> new DeduplicatingLoop(each, sharedDeduplication))
+                .toList();
     }
 
     /**
@@ -130,8 +132,8 @@ public final class ClusterCore {
      * @param publisher the router; asked for later
      * @param eventLoops the first lanes of the trie
      */
-    public Dispatch serve(
-            Shards all, List<? extends Lane> eventLoops, Supplier<Publisher> publisher) {
+    public PublishDispatcher serve(
+            Shards all, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher) {
         loop.assertInside();
         traffic =
                 Traffic.of(
@@ -144,9 +146,9 @@ public final class ClusterCore {
                         eventLoops,
                         publisher,
                         starts,
-                        given);
-        figures.serve(traffic.dispatch());
-        return traffic.dispatch();
+                        sharedDeduplication);
+        figures.serve(traffic.dispatcher());
+        return traffic.dispatcher();
     }
 
     /** The numbers of this node as one of several; any thread. */
@@ -184,15 +186,15 @@ public final class ClusterCore {
     }
 
     /** What shards publish goes through it, to the router. Once; before the meeting. */
-    public Publisher publisher(Router router) {
-        Holdback held = new Holdback(loop, router, settings.waitingBytesMax());
-        holdback = held;
+    public ShardRouter shardRouter(Router router) {
+        PublishGate held = new PublishGate(loop, router, settings.waitingBytesMax());
+        publishGate = held;
         return held;
     }
 
-    /** What connections publish goes through it. From {@link #publisher} on. */
+    /** What connections publish goes through it. From {@link #shardRouter} on. */
     public MessageRouter messages() {
-        return Objects.requireNonNull(holdback, "publisher comes first");
+        return Objects.requireNonNull(publishGate, "publisher comes first");
     }
 
     /** The sessions of the cluster, while this node may serve. From {@link #serve} on. */
@@ -211,31 +213,31 @@ public final class ClusterCore {
     }
 
     /** Whom to ask what the operator wants; before {@link #meet}. */
-    public void requests(Inquiry inquiry) {
-        requests = inquiry;
+    public void requests(OperatorRequests operatorRequests) {
+        requests = operatorRequests;
     }
 
     /** Meets the other nodes, and serves once a majority is there. */
-    public void meet(Meeting meeting) {
+    public void meet(ClusterServices services) {
         loop.assertInside();
-        Switchboard switchboard = ends.switchboard();
-        RouteTalk wants = RouteTalk.at(switchboard, loop);
+        PeerMessageDispatcher dispatcher = ends.dispatcher();
+        RouteTalk wants = RouteTalk.at(dispatcher, loop);
         talk = wants;
-        figures.met(meeting.members(), wants);
-        leaderships.said().into(meeting.map());
-        leaderships.at(switchboard);
-        leaderships.herald().start();
+        figures.met(services.members(), wants);
+        leaderships.said().into(services.map());
+        leaderships.at(dispatcher);
+        leaderships.announcer().start();
         LeaseTalk granted =
                 LeaseTalk.at(
-                        switchboard,
+                        dispatcher,
                         settings.self(),
                         host,
-                        meeting.members(),
+                        services.members(),
                         wants,
                         traffic().sessions()::doubt);
         lease = granted;
-        Neighbours others = new Neighbours(meeting.members(), starts);
-        meeting.members()
+        OtherMembers others = new OtherMembers(services.members(), starts);
+        services.members()
                 .keepWhile(
                         peer ->
                                 !others.isLeaving(peer.node())
@@ -245,30 +247,36 @@ public final class ClusterCore {
                 new Reach(
                         loop,
                         host.links(),
-                        meeting.lookup(),
-                        node -> ends.post().offer(node, Delivery.KEPT, Kind.MET, new byte[0]));
-        Farewells parting =
-                new Farewells(
+                        services.lookup(),
+                        node ->
+                                ends.sender()
+                                        .offer(
+                                                node,
+                                                Delivery.KEPT,
+                                                PeerMessageType.MET,
+                                                new byte[0]));
+        DepartedNodes parting =
+                new DepartedNodes(
                         this::gone,
                         reach::isDeserted,
                         granted.lease()::outlast,
                         granted::ended,
-                        presence);
-        farewells = parting;
-        ends.post().leaving(node -> parting.open().contains(node));
-        switchboard.members(others::isThere);
-        switchboard.on(Kind.LEAVING, (from, _) -> others.leaves(from));
-        MissedMessages missed = new MissedMessages(granted.lease()::isHeld, meeting.missed());
-        switchboard.on(
-                Kind.MET,
+                        incarnations);
+        departed = parting;
+        ends.sender().leaving(node -> parting.open().contains(node));
+        dispatcher.members(others::isThere);
+        dispatcher.on(PeerMessageType.LEAVING, (from, _) -> others.leaves(from));
+        MissedMessages missed = new MissedMessages(granted.lease()::isHeld, services.missed());
+        dispatcher.on(
+                PeerMessageType.MET,
                 (from, start, _) -> {
                     traffic().forgottenBy(from);
                     missed.met(from, start);
                 });
-        FoundingRounds rounds =
+        BootstrapLoop rounds =
                 FoundingTalk.of(
                         settings,
-                        new StoredCharter(host.store(), SPACE),
+                        new StoredBootstrapRecord(host.store(), SPACE),
                         loop,
                         ends,
                         others,
@@ -276,8 +284,8 @@ public final class ClusterCore {
         Scaling scales =
                 new Scaling(
                         new Scaling.Surroundings(
-                                settings.home(),
-                                meeting.members(),
+                                settings.placement(),
+                                services.members(),
                                 others,
                                 leaderships.leaders(),
                                 requests),
@@ -285,52 +293,53 @@ public final class ClusterCore {
                         settings.founding().replicas(),
                         host);
         scaling = scales;
-        members = meeting.members();
-        Holdback held = Objects.requireNonNull(holdback, "publisher comes first");
+        members = services.members();
+        PublishGate held = Objects.requireNonNull(publishGate, "publisher comes first");
         held.by(granted.lease());
-        traffic().entrance().by(granted.lease());
-        Lookout look =
-                new Lookout(
+        traffic().deliveryGate().by(granted.lease());
+        ReadinessMonitor look =
+                new ReadinessMonitor(
                         loop,
-                        meeting,
+                        services,
                         leaderships.book(),
                         routes,
                         traffic().serving(),
                         granted.lease(),
                         () -> {
-                            traffic().entrance().open();
+                            traffic().deliveryGate().open();
                             missed.resumed();
                         },
                         held::look,
                         settings.minorityGraceMillis(),
                         joined);
-        DiskTalk.start(loop, ends.post(), switchboard, leaderships.leaders(), traffic().shards());
-        switchboard.open();
-        List.of(others, reach, parting, end()).forEach(meeting.members()::listen);
-        lookout = look;
+        DiskTalk.start(loop, ends.sender(), dispatcher, leaderships.leaders(), traffic().shards());
+        dispatcher.open();
+        List.of(others, reach, parting, end()).forEach(services.members()::listen);
+        monitor = look;
         figures.looked(look);
         rounds.start()
                 .whenComplete(
-                        (charter, failure) -> {
-                            if (charter == null) {
+                        (bootstrapRecord, failure) -> {
+                            if (bootstrapRecord == null) {
                                 joined.completeExceptionally(failure);
                             } else {
-                                Interest sharing = share(charter, meeting.pages(), granted.lease());
+                                Interest sharing =
+                                        share(bootstrapRecord, services.pages(), granted.lease());
                                 wants.begin(sharing);
-                                founded(charter, others, scales);
+                                founded(bootstrapRecord, others, scales);
                                 look.founded(scales, sharing);
                             }
                         });
         look.start();
     }
 
-    private Interest share(Charter charter, SharedPages pages, Lease granted) {
+    private Interest share(BootstrapRecord bootstrapRecord, SharedPages pages, Lease granted) {
         return routes.start(
                 new Epoch(host.clock().millis(), 1),
-                ends.post(),
+                ends.sender(),
                 pages,
-                traffic().dispatch().retainedUnderWay(),
-                InterestSettings.of(charter.secret()),
+                traffic().dispatcher().retainedUnderWay(),
+                InterestSettings.of(bootstrapRecord.secret()),
                 granted);
     }
 
@@ -340,31 +349,31 @@ public final class ClusterCore {
     }
 
     /** What a node has from when it ran alone is the first state of all shards, or none of any. */
-    private void begin(Charter charter) {
-        Voter self = settings.home().voter();
+    private void begin(BootstrapRecord bootstrapRecord) {
+        Voter self = settings.placement().voter();
         if (StandaloneState.isReplicated(host.store())) {
             return; // it has begun
         }
         if (Spaces.isEmpty(host.store())) {
             Spaces.clear(host.store()); // counters, say, of sessions that are gone
-        } else if (charter.beginsWith(self)) {
-            StandaloneState.replicate(host.store(), self.node(), charter.shards());
+        } else if (bootstrapRecord.beginsWith(self)) {
+            StandaloneState.replicate(host.store(), self.node(), bootstrapRecord.shards());
             LOG.info(
                     "the cluster begins with what this node stored when it ran alone; the other"
                             + " nodes are filled with it");
         }
     }
 
-    private void founded(Charter charter, Neighbours others, Scaling scales) {
-        begin(charter);
+    private void founded(BootstrapRecord bootstrapRecord, OtherMembers others, Scaling scales) {
+        begin(bootstrapRecord);
         Openings openings =
                 new Openings(
-                        settings.home().voter(),
+                        settings.placement().voter(),
                         host.log(),
                         traffic().shards(),
                         loop,
                         joined::completeExceptionally);
-        openings.founded(charter);
+        openings.founded(bootstrapRecord);
         ends.replicas().onSeat(openings::seated);
         handOver =
                 new HandOver(
@@ -375,7 +384,7 @@ public final class ClusterCore {
                         transfer -> host.log().transfer(transfer.shard(), transfer.to()),
                         loop,
                         host.clock());
-        scales.start(charter.founders());
+        scales.start(bootstrapRecord.founders());
     }
 
     /** Completes once this node serves for the first time, or fails with the reason why not. */
@@ -402,8 +411,8 @@ public final class ClusterCore {
      */
     public CompletableFuture<DrainReport> drain() {
         loop.assertInside();
-        if (lookout != null) {
-            lookout.stop();
+        if (monitor != null) {
+            monitor.stop();
         }
         if (handOver == null) {
             return CompletableFuture.failedFuture(
@@ -412,7 +421,7 @@ public final class ClusterCore {
         if (scaling != null) {
             scaling.stop();
         }
-        ends.post().tellAll(Delivery.KEPT, Kind.LEAVING, new byte[0]);
+        ends.sender().tellAll(Delivery.KEPT, PeerMessageType.LEAVING, new byte[0]);
         return handOver.all(settings.drain());
     }
 
@@ -425,7 +434,7 @@ public final class ClusterCore {
      */
     public void relieve(int clientsPerSecond) {
         loop.assertInside();
-        Lookout look = lookout;
+        ReadinessMonitor look = monitor;
         Scaling scales = scaling;
         if (look == null || scales == null) {
             throw new IllegalStateException("this node is starting");
@@ -444,7 +453,7 @@ public final class ClusterCore {
     /** Undoes {@link #relieve}: the node gets its share again. */
     public void resume() {
         loop.assertInside();
-        Lookout look = lookout;
+        ReadinessMonitor look = monitor;
         Scaling scales = scaling;
         if (look != null && scales != null) {
             scales.drained(false);
@@ -455,7 +464,7 @@ public final class ClusterCore {
     /** True from {@link #relieve} to {@link #resume}. */
     boolean isRelieved() {
         loop.assertInside();
-        return lookout != null && lookout.isDrained();
+        return monitor != null && monitor.isDrained();
     }
 
     /**
@@ -469,9 +478,9 @@ public final class ClusterCore {
 
     /** Who has left may have clients as long as it may go on: it is waited for, too. */
     private void callRoll(int shard, Runnable then) {
-        Set<NodeId> others = new HashSet<>(ends.post().others());
-        if (farewells != null) {
-            others.addAll(farewells.open());
+        Set<NodeId> others = new HashSet<>(ends.sender().others());
+        if (departed != null) {
+            others.addAll(departed.open());
         }
         traffic().sessions().callRoll(shard, others, then);
     }

@@ -15,7 +15,7 @@ import io.carillon.metrics.DurationTable;
 import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
-import io.carillon.peers.publish.Dispatch;
+import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.timing.Durations;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +35,10 @@ public final class ClusterFigures {
     private final PeerLinks links;
     private final RaftLog<?> log;
     private final Replicas replicas;
-    private volatile @Nullable Dispatch dispatch;
+    private volatile @Nullable PublishDispatcher dispatcher;
     private volatile @Nullable Members members;
     private volatile @Nullable RouteTalk routes;
-    private volatile @Nullable Lookout lookout;
+    private volatile @Nullable ReadinessMonitor monitor;
 
     ClusterFigures(CoreHost host) {
         this.links = host.links();
@@ -46,8 +46,8 @@ public final class ClusterFigures {
         this.replicas = host.ends().replicas();
     }
 
-    void serve(Dispatch ways) {
-        dispatch = ways;
+    void serve(PublishDispatcher ways) {
+        dispatcher = ways;
     }
 
     void met(Members others, RouteTalk talk) {
@@ -55,8 +55,8 @@ public final class ClusterFigures {
         routes = talk;
     }
 
-    void looked(Lookout look) {
-        lookout = look;
+    void looked(ReadinessMonitor look) {
+        monitor = look;
     }
 
     /** Adds the numbers of which there is one. */
@@ -72,9 +72,11 @@ public final class ClusterFigures {
                 .read(Metric.FILLS, log::fills)
                 .read(Metric.FILL_BYTES, log::fillBytes)
                 .read(Metric.DIVERGED, log::diverged)
-                .read(Metric.FORWARD_UNANSWERED_BYTES, ofDispatch(Dispatch::unansweredBytes))
-                .read(Metric.FORWARD_RESENT, ofDispatch(Dispatch::sentAgain))
-                .read(Metric.DROPPED_NO_LEADER, ofDispatch(Dispatch::dropped))
+                .read(
+                        Metric.FORWARD_UNANSWERED_BYTES,
+                        ofDispatch(PublishDispatcher::unansweredBytes))
+                .read(Metric.FORWARD_RESENT, ofDispatch(PublishDispatcher::sentAgain))
+                .read(Metric.DROPPED_NO_LEADER, ofDispatch(PublishDispatcher::dropped))
                 .read(Metric.ROUTES_HERE, ofRoutes(InterestStats::announcedStrings))
                 .read(Metric.ROUTES_ELSEWHERE, ofRoutes(InterestStats::knownStrings))
                 .read(Metric.ROUTES_BYTES, ofRoutes(InterestStats::tableBytes))
@@ -251,7 +253,7 @@ public final class ClusterFigures {
     }
 
     private long ready() {
-        Lookout look = lookout;
+        ReadinessMonitor look = monitor;
         return look != null && look.isReady() ? 1 : 0;
     }
 
@@ -259,8 +261,8 @@ public final class ClusterFigures {
         return () -> of(members, number);
     }
 
-    private LongSupplier ofDispatch(ToLongFunction<Dispatch> number) {
-        return () -> of(dispatch, number);
+    private LongSupplier ofDispatch(ToLongFunction<PublishDispatcher> number) {
+        return () -> of(dispatcher, number);
     }
 
     private LongSupplier ofRoutes(ToLongFunction<InterestStats> number) {

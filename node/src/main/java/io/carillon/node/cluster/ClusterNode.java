@@ -15,7 +15,7 @@ import io.carillon.cluster.membership.LookupMap;
 import io.carillon.cluster.membership.SharedMap;
 import io.carillon.cluster.membership.SharedMapSettings;
 import io.carillon.cluster.ownership.DrainReport;
-import io.carillon.cluster.ownership.founding.StoredCharter;
+import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.cluster.replication.SyncPolicy;
@@ -26,13 +26,13 @@ import io.carillon.loop.GuardedClock;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
 import io.carillon.net.MessageRouter;
-import io.carillon.peers.publish.Dispatch;
+import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.route.Routes;
 import io.carillon.record.ShardRecord;
-import io.carillon.shard.Lane;
-import io.carillon.shard.Publisher;
+import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.RetainedSource;
 import io.carillon.shard.SessionOwner;
+import io.carillon.shard.ShardRouter;
 import io.carillon.shard.ShardSize;
 import io.carillon.shard.Shards;
 import io.carillon.storage.Store;
@@ -111,7 +111,7 @@ public final class ClusterNode implements AutoCloseable {
         refuseBackup(config, store);
         NodeId self = new NodeId(config.node().name());
         SecureRandom random = new SecureRandom(); // a disk's number is drawn by it
-        LooseEnds ends = new LooseEnds(self);
+        LateBindings ends = new LateBindings(self);
         RaftLog<ShardRecord> log =
                 RaftLog.start(
                         self,
@@ -154,7 +154,7 @@ public final class ClusterNode implements AutoCloseable {
 
     /** What a node has promised to others since its backup, it would not know. */
     private static void refuseBackup(CarillonConfig config, Store store) throws ClusterException {
-        if (new StoredCharter(store, ClusterCore.SPACE).held() == null) {
+        if (new StoredBootstrapRecord(store, ClusterCore.SPACE).held() == null) {
             Backups.adopt(config.node().dataDir()); // there were no others
         } else if (config.cluster().size() > 1 && Backups.isCopy(config.node().dataDir())) {
             throw new ClusterException(
@@ -219,23 +219,23 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** The lanes of the event loops; see {@link ClusterCore#once}. */
-    public List<Lane> once(List<? extends Lane> eventLoops) {
+    public List<DeliveryLoop> once(List<? extends DeliveryLoop> eventLoops) {
         return core.once(eventLoops);
     }
 
     /** Makes the ways of publications and sessions; see {@link ClusterCore#serve}. Blocks. */
-    public Dispatch serve(
-            Shards all, List<? extends Lane> eventLoops, Supplier<Publisher> publisher)
+    public PublishDispatcher serve(
+            Shards all, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher)
             throws ClusterException {
         return onLoop(() -> core.serve(all, eventLoops, publisher));
     }
 
     /** What shards publish goes through, to the router. */
-    public Publisher publisher(Router router) {
-        return core.publisher(router);
+    public ShardRouter shardRouter(Router router) {
+        return core.shardRouter(router);
     }
 
-    /** What connections publish goes through; from {@link #publisher} on. */
+    /** What connections publish goes through; from {@link #shardRouter} on. */
     public MessageRouter messages() {
         return core.messages();
     }
@@ -254,10 +254,10 @@ public final class ClusterNode implements AutoCloseable {
      * @throws ClusterException if the others refuse this node, or an address can't be bound
      */
     public void join(ObjIntConsumer<String> parting, Runnable missed) throws ClusterException {
-        Farewell.check(
+        RemovedNodeCheck.check(
                 setup.requests(),
-                new StoredCharter(store, ClusterCore.SPACE).held(),
-                setup.core().home().voter(),
+                new StoredBootstrapRecord(store, ClusterCore.SPACE).held(),
+                setup.core().placement().voter(),
                 log);
         ClusterMember joining;
         try {
@@ -289,7 +289,7 @@ public final class ClusterNode implements AutoCloseable {
         onLoop(
                 () -> {
                     core.meet(
-                            new Meeting(
+                            new ClusterServices(
                                     joining.members(),
                                     Lookup.SYSTEM,
                                     new LookupPages(pages),

@@ -11,7 +11,7 @@ import io.carillon.cluster.membership.MemberCard;
 import io.carillon.cluster.membership.MemberSettings;
 import io.carillon.cluster.membership.Release;
 import io.carillon.cluster.ownership.DrainSettings;
-import io.carillon.cluster.ownership.founding.FoundingRules;
+import io.carillon.cluster.ownership.founding.BootstrapRules;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.RaftSettings;
 import io.carillon.config.BindAddress;
@@ -116,7 +116,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 self(),
                 incarnation.disk(),
                 zone(),
-                Presence.source(incarnation),
+                LiveIncarnations.source(incarnation),
                 founding(),
                 drain(),
                 config.mqtt().connect().connectTimeoutMillis(),
@@ -126,8 +126,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 config.memory().waitingBytesMax(WAITING_BYTES_MAX));
     }
 
-    FoundingRules founding() {
-        return new FoundingRules(
+    BootstrapRules founding() {
+        return new BootstrapRules(
                 cluster().name(),
                 cluster().size(),
                 cluster().shards(),

@@ -25,4 +25,4 @@ public record CoreHost(
         LongSupplier monotonicMillis,
         PeerLinks links,
         RaftLog<ShardRecord> log,
-        LooseEnds ends) {}
+        LateBindings ends) {}

@@ -4,8 +4,8 @@ import io.carillon.cluster.DiskId;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.ownership.DrainSettings;
-import io.carillon.cluster.ownership.Home;
-import io.carillon.cluster.ownership.founding.FoundingRules;
+import io.carillon.cluster.ownership.NodePlacement;
+import io.carillon.cluster.ownership.founding.BootstrapRules;
 
 /**
  * What a {@link ClusterCore} is told.
@@ -26,7 +26,7 @@ public record CoreSettings(
         DiskId disk,
         String zone,
         long source,
-        FoundingRules founding,
+        BootstrapRules founding,
         DrainSettings drain,
         long connectMillis,
         long minorityGraceMillis,
@@ -34,7 +34,7 @@ public record CoreSettings(
         long congestedBytes,
         long waitingBytesMax) {
 
-    Home home() {
-        return new Home(new Voter(self, disk), zone);
+    NodePlacement placement() {
+        return new NodePlacement(new Voter(self, disk), zone);
     }
 }

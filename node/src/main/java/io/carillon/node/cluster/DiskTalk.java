@@ -26,26 +26,30 @@ final class DiskTalk {
     private static final byte[] HAS_ROOM = {0};
 
     private final Loop loop;
-    private final Post post;
+    private final PeerSender sender;
     private final Leaders leaders;
     private final Shards shards;
     private final Set<NodeId> full = new HashSet<>();
     private boolean saidFull;
 
-    private DiskTalk(Loop loop, Post post, Leaders leaders, Shards shards) {
+    private DiskTalk(Loop loop, PeerSender sender, Leaders leaders, Shards shards) {
         this.loop = loop;
-        this.post = post;
+        this.sender = sender;
         this.leaders = leaders;
         this.shards = shards;
     }
 
     /** Begins to look and to listen. */
     static void start(
-            Loop loop, Post post, Switchboard switchboard, Leaders leaders, Shards shards) {
-        DiskTalk talk = new DiskTalk(loop, post, leaders, shards);
-        switchboard.on(Kind.DISK, talk::hear);
-        switchboard.onUp(talk::up);
-        switchboard.onDown(talk.full::remove);
+            Loop loop,
+            PeerSender sender,
+            PeerMessageDispatcher dispatcher,
+            Leaders leaders,
+            Shards shards) {
+        DiskTalk talk = new DiskTalk(loop, sender, leaders, shards);
+        dispatcher.on(PeerMessageType.DISK, talk::hear);
+        dispatcher.onUp(talk::up);
+        dispatcher.onDown(talk.full::remove);
         talk.look();
     }
 
@@ -54,14 +58,14 @@ final class DiskTalk {
         boolean isFull = !shards.hasDiskRoom();
         if (isFull != saidFull) {
             saidFull = isFull;
-            post.tellAll(Delivery.KEPT, Kind.DISK, isFull ? FULL : HAS_ROOM);
+            sender.tellAll(Delivery.KEPT, PeerMessageType.DISK, isFull ? FULL : HAS_ROOM);
         }
         shards.stopGrowth(heldBy(full, leaders.all()), full.stream().map(NodeId::name).toList());
     }
 
     private void up(NodeId node) {
         if (saidFull) {
-            post.offer(node, Delivery.KEPT, Kind.DISK, FULL);
+            sender.offer(node, Delivery.KEPT, PeerMessageType.DISK, FULL);
         }
     }
 

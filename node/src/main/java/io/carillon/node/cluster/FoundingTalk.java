@@ -1,10 +1,10 @@
 package io.carillon.node.cluster;
 
 import io.carillon.cluster.link.Delivery;
-import io.carillon.cluster.ownership.founding.CharterStore;
-import io.carillon.cluster.ownership.founding.Founding;
-import io.carillon.cluster.ownership.founding.FoundingBytes;
-import io.carillon.cluster.ownership.founding.FoundingRounds;
+import io.carillon.cluster.ownership.founding.Bootstrap;
+import io.carillon.cluster.ownership.founding.BootstrapCodec;
+import io.carillon.cluster.ownership.founding.BootstrapLoop;
+import io.carillon.cluster.ownership.founding.BootstrapStore;
 import io.carillon.loop.Loop;
 
 /** How the nodes that are there come to be a cluster, or one that was founded goes on. */
@@ -16,29 +16,31 @@ final class FoundingTalk {
      *
      * @param hasData whether the node ran alone and stored something that no cluster has yet
      */
-    static FoundingRounds of(
+    static BootstrapLoop of(
             CoreSettings settings,
-            CharterStore charter,
+            BootstrapStore charter,
             Loop loop,
-            LooseEnds ends,
-            Neighbours others,
+            LateBindings ends,
+            OtherMembers others,
             boolean hasData) {
-        FoundingRounds rounds =
-                new FoundingRounds(
-                        new Founding(settings.founding(), settings.home(), charter, hasData),
+        BootstrapLoop rounds =
+                new BootstrapLoop(
+                        new Bootstrap(settings.founding(), settings.placement(), charter, hasData),
                         loop,
-                        standing ->
-                                ends.post()
+                        status ->
+                                ends.sender()
                                         .tellAll(
                                                 Delivery.LOSSY,
-                                                Kind.FOUNDING,
-                                                FoundingBytes.encode(standing)));
-        ends.switchboard()
+                                                PeerMessageType.FOUNDING,
+                                                BootstrapCodec.encode(status)));
+        ends.dispatcher()
                 .on(
-                        Kind.FOUNDING,
-                        (_, body) -> rounds.hear(FoundingBytes.decode(Switchboard.copy(body))));
-        ends.switchboard().onUp(_ -> rounds.reached());
-        others.onChange(() -> rounds.members(others.homes(settings.home())));
+                        PeerMessageType.FOUNDING,
+                        (_, body) ->
+                                rounds.hear(
+                                        BootstrapCodec.decode(PeerMessageDispatcher.copy(body))));
+        ends.dispatcher().onUp(_ -> rounds.reached());
+        others.onChange(() -> rounds.members(others.homes(settings.placement())));
         return rounds;
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 final class HandOver {
     private final NodeId self;
     private final Leaders leaders;
-    private final Neighbours others;
+    private final OtherMembers others;
     private final Transfers transfers;
     private final Loop loop;
     private final InstantSource clock;
@@ -36,7 +36,7 @@ final class HandOver {
     HandOver(
             NodeId self,
             Leaders leaders,
-            Neighbours others,
+            OtherMembers others,
             Supplier<Set<NodeId>> fit,
             Transfers transfers,
             Loop loop,

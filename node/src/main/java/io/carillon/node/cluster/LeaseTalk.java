@@ -9,7 +9,7 @@ import io.carillon.cluster.membership.Members;
 import java.util.concurrent.CompletableFuture;
 
 /** The lease of this node, and what nodes tell each other of theirs. On the cluster loop. */
-record LeaseTalk(Lease lease, Post post, RouteTalk wants) {
+record LeaseTalk(Lease lease, PeerSender sender, RouteTalk wants) {
     private static final long HEARD_MILLIS_MAX = 1_000;
 
     /**
@@ -18,7 +18,7 @@ record LeaseTalk(Lease lease, Post post, RouteTalk wants) {
      * @param doubt run when others may have given this node up
      */
     static LeaseTalk at(
-            Switchboard switchboard,
+            PeerMessageDispatcher dispatcher,
             NodeId self,
             CoreHost host,
             Members members,
@@ -30,11 +30,11 @@ record LeaseTalk(Lease lease, Post post, RouteTalk wants) {
                         host.loop(),
                         host.monotonicMillis(),
                         LeaseTerms.DEFAULT,
-                        new Acquaintance(members, host.links(), wants, switchboard, doubt));
+                        new TrustedPeers(members, host.links(), wants, dispatcher, doubt));
         host.links().beatWith(lease);
         SleepGuard.watch(host.loop(), host.clock(), host.monotonicMillis(), lease);
-        LeaseTalk talk = new LeaseTalk(lease, host.ends().post(), wants);
-        switchboard.on(Kind.DONE, (from, _) -> talk.ended(from));
+        LeaseTalk talk = new LeaseTalk(lease, host.ends().sender(), wants);
+        dispatcher.on(PeerMessageType.DONE, (from, _) -> talk.ended(from));
         return talk;
     }
 
@@ -50,11 +50,17 @@ record LeaseTalk(Lease lease, Post post, RouteTalk wants) {
      */
     CompletableFuture<Void> leave() {
         lease.give();
-        post.tellAll(Delivery.KEPT, Kind.DONE, new byte[0]);
+        sender.tellAll(Delivery.KEPT, PeerMessageType.DONE, new byte[0]);
         // An answer, and be it a refusal, comes after what was told before.
         return CompletableFuture.allOf(
-                post.others().stream()
-                        .map(node -> post.ask(node, Kind.DONE, new byte[0], HEARD_MILLIS_MAX))
+                sender.others().stream()
+                        .map(
+                                node ->
+                                        sender.ask(
+                                                node,
+                                                PeerMessageType.DONE,
+                                                new byte[0],
+                                                HEARD_MILLIS_MAX))
                         .map(answer -> answer.exceptionally(_ -> new byte[0]))
                         .toArray(CompletableFuture<?>[]::new));
     }

@@ -2,8 +2,8 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.ownership.founding.Charter;
-import io.carillon.cluster.replication.raft.Generation;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.replication.raft.GroupConfiguration;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.loop.Loop;
 import io.carillon.shard.Shards;
@@ -43,10 +43,12 @@ final class Openings {
     }
 
     /** Opens those that the cluster was founded with, or the store knows better of. */
-    void founded(Charter charter) {
-        for (int i = 0; i < charter.shards(); i++) {
+    void founded(BootstrapRecord bootstrapRecord) {
+        for (int i = 0; i < bootstrapRecord.shards(); i++) {
             ShardId shard = new ShardId(i);
-            Generation first = new Generation(Charter.GENERATION, charter.map().voters().get(i));
+            GroupConfiguration first =
+                    new GroupConfiguration(
+                            BootstrapRecord.GENERATION, bootstrapRecord.map().voters().get(i));
             boolean founds = log.generation(shard) == null && first.voters().contains(self);
             if (founds) {
                 log.place(shard, first);
@@ -59,7 +61,7 @@ final class Openings {
     }
 
     /** A replica is to be here from now on. */
-    void seated(ShardId shard, Generation generation) {
+    void seated(ShardId shard, GroupConfiguration generation) {
         log.place(shard, generation);
         if (opening.add(shard)) {
             early.add(shard);

@@ -4,8 +4,8 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.ownership.Herald;
-import io.carillon.cluster.replication.raft.Generation;
+import io.carillon.cluster.ownership.LeadershipAnnouncer;
+import io.carillon.cluster.replication.raft.GroupConfiguration;
 import io.carillon.cluster.replication.raft.LeaderListener;
 import io.carillon.loop.Loop;
 import java.util.List;
@@ -26,17 +26,17 @@ final class Replicas implements LeaderListener {
     private final LongAdder electionsWon = new LongAdder();
     private final Map<ShardId, Epoch> lastLed = new ConcurrentHashMap<>();
     private @Nullable Loop loop;
-    private @Nullable Herald herald;
-    private BiConsumer<ShardId, Generation> seat = (_, _) -> {};
+    private @Nullable LeadershipAnnouncer announcer;
+    private BiConsumer<ShardId, GroupConfiguration> seat = (_, _) -> {};
 
     /** Before any shard is opened. */
-    void tell(Loop clusterLoop, Herald to) {
+    void tell(Loop clusterLoop, LeadershipAnnouncer to) {
         loop = clusterLoop;
-        herald = to;
+        announcer = to;
     }
 
     /** Who opens replicas that this node is to have from now on. On the cluster loop. */
-    void onSeat(BiConsumer<ShardId, Generation> opens) {
+    void onSeat(BiConsumer<ShardId, GroupConfiguration> opens) {
         seat = opens;
     }
 
@@ -59,18 +59,18 @@ final class Replicas implements LeaderListener {
     }
 
     @Override
-    public void seated(ShardId shard, Generation generation) {
+    public void seated(ShardId shard, GroupConfiguration generation) {
         tell(_ -> seat.accept(shard, generation));
     }
 
     @Override
-    public void unseated(ShardId shard, Generation generation) {
+    public void unseated(ShardId shard, GroupConfiguration generation) {
         LOG.info("{} has no replica here any more: it belongs to {}", shard, generation.voters());
     }
 
-    private void tell(Consumer<Herald> news) {
+    private void tell(Consumer<LeadershipAnnouncer> news) {
         Loop to = loop;
-        Herald crier = herald;
+        LeadershipAnnouncer crier = announcer;
         if (to != null && crier != null) {
             to.offer(() -> news.accept(crier)); // dropped where the links have stopped
         }

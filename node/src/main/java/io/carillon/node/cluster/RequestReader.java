@@ -1,7 +1,7 @@
 package io.carillon.node.cluster;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.ownership.intent.Intention;
+import io.carillon.cluster.ownership.intent.ScalingRequest;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Reads {@link Requests} on a thread of its own, one reading at a time, since a disk may hang. What
  * can't be read is told in the log, and asks for nothing new. Any thread.
  */
-final class RequestReader implements Inquiry {
+final class RequestReader implements OperatorRequests {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
     private final Requests requests;
@@ -30,7 +30,7 @@ final class RequestReader implements Inquiry {
     }
 
     @Override
-    public void ask(Consumer<Intention> answer) {
+    public void ask(Consumer<ScalingRequest> answer) {
         begin(() -> answer.accept(requests.read()));
     }
 

@@ -2,7 +2,7 @@ package io.carillon.node.cluster;
 
 import io.carillon.api.text.TextFile;
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.ownership.intent.Intention;
+import io.carillon.cluster.ownership.intent.ScalingRequest;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -46,8 +46,8 @@ public record Requests(Path dir) {
      *
      * @throws IOException if a file can't be read or understood, with the next step
      */
-    Intention read() throws IOException {
-        return new Intention(asksToLeave(), gone());
+    ScalingRequest read() throws IOException {
+        return new ScalingRequest(asksToLeave(), gone());
     }
 
     /**
@@ -123,8 +123,9 @@ public record Requests(Path dir) {
                         e);
             }
         }
-        if (nodes.size() > Intention.GONE_MAX) {
-            throw new IOException(goneFile() + " names more than " + Intention.GONE_MAX + " nodes");
+        if (nodes.size() > ScalingRequest.GONE_MAX) {
+            throw new IOException(
+                    goneFile() + " names more than " + ScalingRequest.GONE_MAX + " nodes");
         }
         return nodes;
     }

@@ -25,11 +25,11 @@ final class RouteTalk {
         this.loop = loop;
     }
 
-    static RouteTalk at(Switchboard switchboard, Loop loop) {
+    static RouteTalk at(PeerMessageDispatcher dispatcher, Loop loop) {
         RouteTalk talk = new RouteTalk(loop);
-        switchboard.on(Kind.ROUTES, talk::received);
-        switchboard.onUp(talk::up);
-        switchboard.onDown(talk::down);
+        dispatcher.on(PeerMessageType.ROUTES, talk::received);
+        dispatcher.onUp(talk::up);
+        dispatcher.onDown(talk::down);
         return talk;
     }
 

@@ -6,21 +6,21 @@ import io.carillon.cluster.link.Delivery;
 import io.carillon.cluster.membership.CommonSettings;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.Peer;
-import io.carillon.cluster.ownership.Home;
-import io.carillon.cluster.ownership.HomeState;
 import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.ownership.NodePlacement;
+import io.carillon.cluster.ownership.NodeState;
 import io.carillon.cluster.ownership.Ownership;
-import io.carillon.cluster.ownership.Reseat;
-import io.carillon.cluster.ownership.ReseatRounds;
-import io.carillon.cluster.ownership.ReseatSettings;
-import io.carillon.cluster.ownership.Reseating;
+import io.carillon.cluster.ownership.Reassignment;
+import io.carillon.cluster.ownership.ReassignmentLoop;
+import io.carillon.cluster.ownership.ReassignmentPlanner;
+import io.carillon.cluster.ownership.ReassignmentSettings;
 import io.carillon.cluster.ownership.ShardMap;
 import io.carillon.cluster.ownership.intent.Headcount;
-import io.carillon.cluster.ownership.intent.Intention;
-import io.carillon.cluster.ownership.intent.Intents;
-import io.carillon.cluster.ownership.intent.Notice;
-import io.carillon.cluster.ownership.intent.NoticeBytes;
-import io.carillon.cluster.replication.raft.Generation;
+import io.carillon.cluster.ownership.intent.ScalingNotice;
+import io.carillon.cluster.ownership.intent.ScalingNoticeCodec;
+import io.carillon.cluster.ownership.intent.ScalingRequest;
+import io.carillon.cluster.ownership.intent.ScalingState;
+import io.carillon.cluster.replication.raft.GroupConfiguration;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CommonKeys;
 import io.carillon.loop.Loop;
@@ -51,21 +51,25 @@ final class Scaling {
 
     /** What a node knows of the cluster, and is asked for. */
     record Surroundings(
-            Home self, Members members, Neighbours others, Leaders leaders, Inquiry requests) {}
+            NodePlacement self,
+            Members members,
+            OtherMembers others,
+            Leaders leaders,
+            OperatorRequests requests) {}
 
     private final Surroundings around;
     private final int shards;
     private final int replicas;
     private final RaftLog<?> log;
-    private final Post post;
+    private final PeerSender sender;
     private final Loop loop;
-    private final Intents intents = new Intents();
-    private final ReseatRounds rounds;
+    private final ScalingState scalingState = new ScalingState();
+    private final ReassignmentLoop rounds;
 
     /** The founders, the nodes that were there since this one started, and who holds replicas. */
     private final Set<NodeId> known = new HashSet<>();
 
-    private Intention own = Intention.NONE;
+    private ScalingRequest own = ScalingRequest.NONE;
     private boolean drained;
     private Set<NodeId> mistaken = Set.of();
 
@@ -85,14 +89,14 @@ final class Scaling {
         this.shards = shards;
         this.replicas = replicas;
         this.log = host.log();
-        this.post = host.ends().post();
+        this.sender = host.ends().sender();
         this.loop = host.loop();
         this.rounds =
-                new ReseatRounds(
+                new ReassignmentLoop(
                         self(),
                         () ->
-                                new Reseat(
-                                        new ReseatSettings(
+                                new ReassignmentPlanner(
+                                        new ReassignmentSettings(
                                                 replicas(), MOVES_MAX, FILL_BYTES_PER_SECOND)),
                         shards,
                         around.leaders(),
@@ -101,15 +105,19 @@ final class Scaling {
                         loop,
                         host.clock());
         host.ends()
-                .switchboard()
+                .dispatcher()
                 .on(
-                        Kind.INTENTION,
-                        (from, body) -> hear(from, NoticeBytes.decode(Switchboard.copy(body))));
-        host.ends().switchboard().onUp(_ -> tell());
+                        PeerMessageType.INTENTION,
+                        (from, body) ->
+                                hear(
+                                        from,
+                                        ScalingNoticeCodec.decode(
+                                                PeerMessageDispatcher.copy(body))));
+        host.ends().dispatcher().onUp(_ -> tell());
     }
 
     /** Begins: the cluster is founded, by these. */
-    void start(Collection<Home> founders) {
+    void start(Collection<NodePlacement> founders) {
         founders.forEach(founder -> known.add(founder.node()));
         rounds.start();
         look();
@@ -129,13 +137,13 @@ final class Scaling {
     }
 
     /** Another node says what is asked for there. */
-    private void hear(NodeId from, Notice notice) {
-        if (intents.hear(from, notice)) {
+    private void hear(NodeId from, ScalingNotice notice) {
+        if (scalingState.hear(from, notice)) {
             log(from, notice);
         }
     }
 
-    private static void log(NodeId node, Notice notice) {
+    private static void log(NodeId node, ScalingNotice notice) {
         Set<NodeId> gone = notice.asked().gone();
         LOG.info(
                 "node {} {}{}; gone for good are {}",
@@ -157,7 +165,7 @@ final class Scaling {
         Set<NodeId> present = present();
         long staying =
                 counted().stream()
-                        .filter(node -> intents.of(node, present) == HomeState.Intent.STAYS)
+                        .filter(node -> scalingState.of(node, present) == NodeState.Intent.STAYS)
                         .count();
         return ShardMap.voterCount(Math.max(1, (int) staying), replicas());
     }
@@ -187,8 +195,8 @@ final class Scaling {
         Set<NodeId> fit = new HashSet<>(around.others().fit());
         fit.removeIf(
                 node ->
-                        intents.isDrained(node)
-                                || intents.of(node, present) != HomeState.Intent.STAYS);
+                        scalingState.isDrained(node)
+                                || scalingState.of(node, present) != NodeState.Intent.STAYS);
         return fit;
     }
 
@@ -264,7 +272,7 @@ final class Scaling {
         around.requests().ask(asked -> loop.execute(() -> ask(asked)));
     }
 
-    private void ask(Intention asked) {
+    private void ask(ScalingRequest asked) {
         own = asked;
         hear(self(), notice());
         tell();
@@ -272,17 +280,18 @@ final class Scaling {
 
     /** Tells all nodes what is asked for here, and who has left. */
     private void tell() {
-        post.tellAll(Delivery.LOSSY, Kind.INTENTION, NoticeBytes.encode(notice()));
+        sender.tellAll(
+                Delivery.LOSSY, PeerMessageType.INTENTION, ScalingNoticeCodec.encode(notice()));
     }
 
-    private Notice notice() {
-        return intents.notice(own, drained, present());
+    private ScalingNotice notice() {
+        return scalingState.notice(own, drained, present());
     }
 
     /** Whoever has departed is counted no longer, once all that are left are there and serve. */
     private void count() {
         Set<NodeId> present = present();
-        Set<NodeId> departed = intents.departed(present);
+        Set<NodeId> departed = scalingState.departed(present);
         Set<NodeId> left = new HashSet<>(known);
         left.removeAll(departed);
         expected = Set.copyOf(left);
@@ -296,7 +305,7 @@ final class Scaling {
     }
 
     private void complain() {
-        Set<NodeId> now = intents.mistaken(present());
+        Set<NodeId> now = scalingState.mistaken(present());
         if (!now.equals(mistaken) && !now.isEmpty()) {
             LOG.warn(
                     "{} are there, and somebody says that they are gone for good: that is not"
@@ -312,28 +321,28 @@ final class Scaling {
     }
 
     /** Nobody, while this node may be on the wrong side of a partition. */
-    private Set<HomeState> homes() {
+    private Set<NodeState> homes() {
         if (!around.members().hasMajority()) {
             return Set.of();
         }
         Set<NodeId> present = present();
-        Set<HomeState> homes = new HashSet<>();
-        for (Home home : around.others().homes(around.self())) {
-            homes.add(new HomeState(home, true, intents.of(home.node(), present)));
+        Set<NodeState> homes = new HashSet<>();
+        for (NodePlacement placement : around.others().homes(around.self())) {
+            homes.add(new NodeState(placement, true, scalingState.of(placement.node(), present)));
         }
         for (Ownership shard : around.leaders().all()) {
             for (Voter voter : shard.voters()) {
-                HomeState.Intent intent = intents.of(voter.node(), present);
-                if (intent == HomeState.Intent.GONE) {
-                    homes.add(new HomeState(new Home(voter, ""), false, intent));
+                NodeState.Intent intent = scalingState.of(voter.node(), present);
+                if (intent == NodeState.Intent.GONE) {
+                    homes.add(new NodeState(new NodePlacement(voter, ""), false, intent));
                 }
             }
         }
         return homes;
     }
 
-    private CompletionStage<Void> begin(Reseating move) {
-        Generation current = log.generation(move.shard());
+    private CompletionStage<Void> begin(Reassignment move) {
+        GroupConfiguration current = log.generation(move.shard());
         Ownership shard = around.leaders().of(move.shard());
         if (current == null || shard == null || current.number() != move.generation()) {
             return CompletableFuture.failedFuture(

@@ -3,7 +3,7 @@ package io.carillon.node.cluster;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.peers.publish.Dispatch;
+import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.session.ClusterSessions;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.AttachRequest;
@@ -18,16 +18,16 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 final class Serving implements SessionOwner {
     private final ClusterSessions sessions;
-    private final Dispatch dispatch;
+    private final PublishDispatcher dispatcher;
     private volatile @Nullable Obstacle obstacle =
             new Obstacle(ReasonCode.SERVER_UNAVAILABLE, "this node has not joined its cluster yet");
 
     /** Why nobody is let in, for clients and for people. */
     record Obstacle(ReasonCode reason, String cause) {}
 
-    Serving(ClusterSessions sessions, Dispatch dispatch) {
+    Serving(ClusterSessions sessions, PublishDispatcher dispatcher) {
         this.sessions = sessions;
-        this.dispatch = dispatch;
+        this.dispatcher = dispatcher;
     }
 
     /** Why nobody is let in; null lets them in. */
@@ -46,7 +46,7 @@ final class Serving implements SessionOwner {
         if (found == null) {
             sessions.attach(request);
         } else {
-            request.outlet().refused(found.reason(), found.cause());
+            request.channel().refused(found.reason(), found.cause());
         }
     }
 
@@ -83,7 +83,7 @@ final class Serving implements SessionOwner {
 
     @Override
     public boolean congested() {
-        return sessions.congested() || dispatch.congested();
+        return sessions.congested() || dispatcher.congested();
     }
 
     @Override

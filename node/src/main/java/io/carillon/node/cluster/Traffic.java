@@ -3,87 +3,93 @@ package io.carillon.node.cluster;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
 import io.carillon.peers.Starts;
-import io.carillon.peers.publish.Dispatch;
-import io.carillon.peers.publish.Given;
 import io.carillon.peers.publish.MembersHere;
-import io.carillon.peers.publish.Reception;
+import io.carillon.peers.publish.PeerPublishReceiver;
+import io.carillon.peers.publish.PublishDispatcher;
+import io.carillon.peers.publish.SharedDeduplication;
 import io.carillon.peers.retained.RetainedAnswers;
 import io.carillon.peers.route.Routes;
 import io.carillon.peers.session.ClusterSessions;
-import io.carillon.shard.Lane;
-import io.carillon.shard.Publisher;
+import io.carillon.shard.DeliveryLoop;
+import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** What clients' messages and sessions go through on their way between nodes. */
 record Traffic(
         Shards shards,
-        Dispatch dispatch,
+        PublishDispatcher dispatcher,
         ClusterSessions sessions,
         Serving serving,
-        Entrance entrance) {
+        DeliveryGate deliveryGate) {
     /** On the cluster loop. */
     static Traffic of(
             CoreSettings settings,
             CoreHost host,
-            Lanes lanes,
+            DeliveryLoops lanes,
             Routes routes,
             LeaderBook leaders,
             Shards shards,
-            List<? extends Lane> eventLoops,
-            Supplier<Publisher> publisher,
+            List<? extends DeliveryLoop> eventLoops,
+            Supplier<ShardRouter> publisher,
             Starts starts,
-            Given given) {
+            SharedDeduplication sharedDeduplication) {
         Loop loop = host.loop();
-        Post post = host.ends().post();
+        PeerSender sender = host.ends().sender();
         MembersHere members =
-                new MembersHere(routes.trie(), eventLoops, publisher, given, settings.source());
-        Dispatch dispatch =
-                new Dispatch(
+                new MembersHere(
+                        routes.trie(),
+                        eventLoops,
+                        publisher,
+                        sharedDeduplication,
+                        settings.source());
+        PublishDispatcher dispatcher =
+                new PublishDispatcher(
                         loop,
                         lanes,
                         shards,
-                        post,
+                        sender,
                         leaders,
                         publisher,
                         starts,
                         members,
-                        new Dispatch.Settings(
+                        new PublishDispatcher.Settings(
                                 settings.congestedBytes(),
                                 settings.waitingBytesMax(),
                                 settings.source()));
-        Entrance entrance = new Entrance(loop, settings.waitingBytesMax());
-        Reception reception =
-                new Reception(
+        DeliveryGate deliveryGate = new DeliveryGate(loop, settings.waitingBytesMax());
+        PeerPublishReceiver receiver =
+                new PeerPublishReceiver(
                         loop,
                         lanes,
                         routes.trie(),
                         eventLoops,
                         shards,
-                        post,
+                        sender,
                         members,
                         routes::retainedBy,
-                        entrance);
+                        deliveryGate);
         ClusterSessions sessions =
                 new ClusterSessions(
-                        post,
+                        sender,
                         leaders,
                         shards,
                         loop,
                         settings.connectMillis(),
-                        Presence.firstConnection(settings.source()));
-        RetainedAnswers retained = new RetainedAnswers(loop, shards, post, leaders);
-        new Arrivals(host.log(), dispatch, reception, sessions, retained)
-                .at(host.ends().switchboard());
-        return new Traffic(shards, dispatch, sessions, new Serving(sessions, dispatch), entrance);
+                        LiveIncarnations.firstConnection(settings.source()));
+        RetainedAnswers retained = new RetainedAnswers(loop, shards, sender, leaders);
+        new PeerTrafficHandler(host.log(), dispatcher, receiver, sessions, retained)
+                .at(host.ends().dispatcher());
+        return new Traffic(
+                shards, dispatcher, sessions, new Serving(sessions, dispatcher), deliveryGate);
     }
 
     /** The node is not there any more; the result is for when it acts on nothing of before. */
     Runnable gone(NodeId node) {
-        dispatch.gone(node);
-        entrance.forget(node);
+        dispatcher.gone(node);
+        deliveryGate.forget(node);
         return sessions.lost(node);
     }
 
@@ -91,8 +97,8 @@ record Traffic(
      * The node had taken this one for gone: what it was told before, it does not answer any more.
      */
     void forgottenBy(NodeId node) {
-        dispatch.gone(node);
-        entrance.forget(node);
+        dispatcher.gone(node);
+        deliveryGate.forget(node);
         sessions.forgottenBy(node);
     }
 }

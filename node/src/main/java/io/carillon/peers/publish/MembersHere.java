@@ -2,13 +2,13 @@ package io.carillon.peers.publish;
 
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.Origin;
-import io.carillon.shard.Lane;
-import io.carillon.shard.Parcel.Purpose;
+import io.carillon.record.PublishSequence;
+import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.Publication;
-import io.carillon.shard.Publisher;
 import io.carillon.shard.Receipt;
-import io.carillon.topic.Lanes;
+import io.carillon.shard.ShardMessage.Purpose;
+import io.carillon.shard.ShardRouter;
+import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
@@ -21,26 +21,26 @@ import java.util.function.Supplier;
  */
 public final class MembersHere {
     private final TopicTrie trie;
-    private final List<? extends Lane> eventLoops;
-    private final Supplier<Publisher> publisher;
-    private final Given given;
+    private final List<? extends DeliveryLoop> eventLoops;
+    private final Supplier<ShardRouter> publisher;
+    private final SharedDeduplication sharedDeduplication;
     private final long self;
 
     /**
      * @param publisher the router; asked for when there is nobody here any more
-     * @param given what the event loops have
+     * @param sharedDeduplication what the event loops have
      * @param self what this start of the node calls itself
      */
     public MembersHere(
             TopicTrie trie,
-            List<? extends Lane> eventLoops,
-            Supplier<Publisher> publisher,
-            Given given,
+            List<? extends DeliveryLoop> eventLoops,
+            Supplier<ShardRouter> publisher,
+            SharedDeduplication sharedDeduplication,
             long self) {
         this.trie = trie;
         this.eventLoops = eventLoops;
         this.publisher = publisher;
-        this.given = given;
+        this.sharedDeduplication = sharedDeduplication;
         this.self = self;
     }
 
@@ -52,11 +52,11 @@ public final class MembersHere {
             return;
         }
         TopicFilter filter = TopicFilter.of(purpose.sharedFilter());
-        Target member = trie.pickHere(filter, Lanes.TRANSIENTS, null);
+        Target member = trie.pickHere(filter, DeliveryLoops.TRANSIENTS, null);
         if (member == null) {
             handOn(publication, filter, share);
         } else {
-            Lane lane = eventLoops.get(member.subscriber().lane());
+            DeliveryLoop lane = eventLoops.get(member.subscriber().lane());
             lane.handOut(publication, Targets.of(member), null);
             share.done(ReasonCode.SUCCESS);
         }
@@ -67,8 +67,8 @@ public final class MembersHere {
      * the way that it takes from here.
      */
     private void handOn(Publication publication, TopicFilter filter, Receipt share) {
-        Origin origin = publication.origin();
-        if (origin != null && !given.take(origin, filter.text())) {
+        PublishSequence sequence = publication.sequence();
+        if (sequence != null && !sharedDeduplication.take(sequence, filter.text())) {
             share.done(ReasonCode.SUCCESS);
         } else {
             publisher.get().redispatch(publication.with(null), filter, "", share);

@@ -1,6 +1,6 @@
 package io.carillon.peers.publish;
 
-import io.carillon.cluster.interest.PriorWork;
+import io.carillon.cluster.interest.InFlightWork;
 import io.carillon.loop.AnyThread;
 import io.carillon.shard.Receipt;
 import java.util.ArrayDeque;
@@ -16,7 +16,7 @@ import java.util.List;
  * the cluster loop.
  */
 @AnyThread
-final class RetainedUnderWay implements PriorWork {
+final class RetainedUnderWay implements InFlightWork {
     /** Above that nobody waits: messages are unanswered for long, and look-ups give up, too. */
     private static final int WAITING_MAX = 10_000;
 

@@ -2,12 +2,12 @@ package io.carillon.peers.route;
 
 import io.carillon.cluster.interest.Attributes;
 import io.carillon.cluster.interest.Change;
-import io.carillon.cluster.interest.Owner;
+import io.carillon.cluster.interest.InterestSource;
 import io.carillon.cluster.interest.WantsListener;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.topic.Lanes;
-import io.carillon.topic.StandIn;
+import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.RemoteSubscribers;
 import io.carillon.topic.TopicTrie;
 import java.util.Arrays;
 import java.util.List;
@@ -23,21 +23,22 @@ final class Incoming implements WantsListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.route");
 
     private final TopicTrie trie;
-    private final FarShard[] shards;
+    private final RemoteShard[] shards;
     private final PeerNodes peers;
 
-    Incoming(Lanes lanes, TopicTrie trie) {
+    Incoming(DeliveryLoops lanes, TopicTrie trie) {
         this.trie = trie;
-        this.shards = new FarShard[lanes.shards()];
+        this.shards = new RemoteShard[lanes.shards()];
         this.peers = new PeerNodes(lanes);
-        Arrays.setAll(shards, shard -> new FarShard(lanes, shard));
+        Arrays.setAll(shards, shard -> new RemoteShard(lanes, shard));
     }
 
     @Override
-    public void changed(Owner owner, List<Change> changes) {
-        switch (owner) {
-            case Owner.OfNode(var node) -> peers.count(node, applyAll(peers.of(node), changes));
-            case Owner.OfShard(var shard) -> {
+    public void changed(InterestSource source, List<Change> changes) {
+        switch (source) {
+            case InterestSource.OfNode(var node) ->
+                    peers.count(node, applyAll(peers.of(node), changes));
+            case InterestSource.OfShard(var shard) -> {
                 if (shard.number() < shards.length) {
                     applyAll(shards[shard.number()], changes);
                 } else {
@@ -52,30 +53,30 @@ final class Incoming implements WantsListener {
     }
 
     /** How many routes the stand-in has more than before. */
-    private int applyAll(StandIn standIn, List<Change> changes) {
+    private int applyAll(RemoteSubscribers remote, List<Change> changes) {
         int more = 0;
         for (Change change : changes) {
             try {
-                more += apply(standIn, change);
+                more += apply(remote, change);
             } catch (InvalidTopic e) {
-                LOG.warn("a route to {} is no topic filter: {}", standIn, e.getMessage());
+                LOG.warn("a route to {} is no topic filter: {}", remote, e.getMessage());
             }
         }
         return more;
     }
 
-    private int apply(StandIn standIn, Change change) {
+    private int apply(RemoteSubscribers remote, Change change) {
         TopicFilter filter = TopicFilter.of(change.string());
         return switch (change) {
             case Change.Add(_, Attributes attributes) -> {
                 MemberCount count = MemberCount.of(attributes);
                 boolean isNew =
                         filter.isShared()
-                                ? trie.route(standIn, filter, count.connected(), count.total())
-                                : trie.route(standIn, filter);
+                                ? trie.route(remote, filter, count.connected(), count.total())
+                                : trie.route(remote, filter);
                 yield isNew ? 1 : 0;
             }
-            case Change.Remove _ -> trie.unroute(standIn, filter) ? -1 : 0;
+            case Change.Remove _ -> trie.unroute(remote, filter) ? -1 : 0;
         };
     }
 }

@@ -3,8 +3,8 @@ package io.carillon.peers.route;
 import io.carillon.cluster.interest.Announcer;
 import io.carillon.cluster.interest.Attributes;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
-import io.carillon.topic.Lanes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +17,7 @@ final class Outgoing implements FilterListener {
     private final Mailbox mailbox;
     private final @Nullable Announcer[] announcers;
 
-    Outgoing(Lanes lanes, Mailbox mailbox) {
+    Outgoing(DeliveryLoops lanes, Mailbox mailbox) {
         this.mailbox = mailbox;
         this.announcers = new @Nullable Announcer[lanes.parties()];
     }

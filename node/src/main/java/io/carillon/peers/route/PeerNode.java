@@ -1,14 +1,14 @@
 package io.carillon.peers.route;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.topic.Lanes;
-import io.carillon.topic.StandIn;
+import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.RemoteSubscribers;
 
 /** The transient subscribers of another node. */
-public final class PeerNode extends StandIn {
+public final class PeerNode extends RemoteSubscribers {
     private final NodeId node;
 
-    public PeerNode(Lanes lanes, int index, NodeId node) {
+    public PeerNode(DeliveryLoops lanes, int index, NodeId node) {
         super(lanes.peerLane(index), "node " + node);
         this.node = node;
     }

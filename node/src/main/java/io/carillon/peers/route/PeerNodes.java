@@ -1,7 +1,7 @@
 package io.carillon.peers.route;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,11 +22,11 @@ final class PeerNodes {
         }
     }
 
-    private final Lanes lanes;
+    private final DeliveryLoops lanes;
     private final Map<NodeId, Known> known = new HashMap<>();
     private final BitSet used = new BitSet();
 
-    PeerNodes(Lanes lanes) {
+    PeerNodes(DeliveryLoops lanes) {
         this.lanes = lanes;
     }
 

@@ -4,17 +4,17 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.interest.Announcer;
+import io.carillon.cluster.interest.InFlightWork;
 import io.carillon.cluster.interest.Interest;
 import io.carillon.cluster.interest.InterestSettings;
-import io.carillon.cluster.interest.Owner;
+import io.carillon.cluster.interest.InterestSource;
 import io.carillon.cluster.interest.PeerStreams;
-import io.carillon.cluster.interest.PriorWork;
 import io.carillon.cluster.interest.SharedPages;
 import io.carillon.cluster.lease.Lease;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
-import io.carillon.shard.Announcements;
-import io.carillon.topic.Lanes;
+import io.carillon.shard.RouteAnnouncer;
+import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.TopicTrie;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * the cluster loop.
  */
 @AnyThread
-public final class Routes implements Announcements {
+public final class Routes implements RouteAnnouncer {
     private final NodeId self;
-    private final Lanes lanes;
+    private final DeliveryLoops lanes;
     private final Loop loop;
     private final LongPredicate presence;
     private final BiConsumer<Integer, Runnable> rollCall;
@@ -53,7 +53,7 @@ public final class Routes implements Announcements {
      */
     public Routes(
             NodeId self,
-            Lanes lanes,
+            DeliveryLoops lanes,
             Loop loop,
             LongPredicate presence,
             BiConsumer<Integer, Runnable> rollCall) {
@@ -85,7 +85,7 @@ public final class Routes implements Announcements {
             Epoch start,
             PeerStreams streams,
             SharedPages pages,
-            PriorWork prior,
+            InFlightWork prior,
             InterestSettings settings,
             Lease lease) {
         return start(start, streams, pages, prior, settings, lease::owedMillis, lease);
@@ -95,7 +95,7 @@ public final class Routes implements Announcements {
             Epoch start,
             PeerStreams streams,
             SharedPages pages,
-            PriorWork prior,
+            InFlightWork prior,
             InterestSettings settings,
             ToLongFunction<NodeId> owedMillis,
             Executor answering) {
@@ -111,8 +111,8 @@ public final class Routes implements Announcements {
                         owedMillis);
         interest = sharing;
         answers = answering;
-        Announcer own = sharing.speakFor(new Owner.OfNode(self), start);
-        outgoing.announcer(Lanes.TRANSIENTS, own);
+        Announcer own = sharing.speakFor(new InterestSource.OfNode(self), start);
+        outgoing.announcer(DeliveryLoops.TRANSIENTS, own);
         own.begin();
         mailbox.open();
         return sharing;
@@ -124,7 +124,7 @@ public final class Routes implements Announcements {
      */
     public void nodeGone(NodeId node) {
         if (interest != null) {
-            interest.forget(new Owner.OfNode(node));
+            interest.forget(new InterestSource.OfNode(node));
         }
     }
 
@@ -144,7 +144,7 @@ public final class Routes implements Announcements {
      */
     public int firstUnknownShard() {
         for (int shard = 0; shard < lanes.shards(); shard++) {
-            if (!interest().knows(new Owner.OfShard(new ShardId(shard)))) {
+            if (!interest().knows(new InterestSource.OfShard(new ShardId(shard)))) {
                 return shard;
             }
         }
@@ -190,9 +190,9 @@ public final class Routes implements Announcements {
 
     @Override
     public void lead(int shard, Epoch epoch) {
-        Owner owner = new Owner.OfShard(new ShardId(shard));
-        int party = Lanes.partyOf(shard);
-        mailbox.add(() -> outgoing.announcer(party, interest().speakFor(owner, epoch)));
+        InterestSource source = new InterestSource.OfShard(new ShardId(shard));
+        int party = DeliveryLoops.partyOf(shard);
+        mailbox.add(() -> outgoing.announcer(party, interest().speakFor(source, epoch)));
     }
 
     @Override
@@ -205,13 +205,13 @@ public final class Routes implements Announcements {
         mailbox.add(
                 () -> {
                     announcer(shard).resign(); // on return the stand-in is in the trie
-                    outgoing.announcer(Lanes.partyOf(shard), null);
+                    outgoing.announcer(DeliveryLoops.partyOf(shard), null);
                     then.run();
                 });
     }
 
     private Announcer announcer(int shard) {
-        return Objects.requireNonNull(outgoing.announcer(Lanes.partyOf(shard)));
+        return Objects.requireNonNull(outgoing.announcer(DeliveryLoops.partyOf(shard)));
     }
 
     private Interest interest() {

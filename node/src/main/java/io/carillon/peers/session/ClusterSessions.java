@@ -29,10 +29,10 @@ public final class ClusterSessions implements SessionOwner {
 
     private final Shards shards;
     private final Loop loop;
-    private final Residents residents;
-    private final Guests guests;
-    private final RollCalls rollCalls;
-    private final Standings standings;
+    private final LocalClients localClients;
+    private final RemoteClients remoteClients;
+    private final ReattachRounds reattachRounds;
+    private final ReattachAudit audit;
 
     /**
      * The sessions of a node.
@@ -52,13 +52,14 @@ public final class ClusterSessions implements SessionOwner {
             long firstNumber) {
         this.shards = shards;
         this.loop = loop;
-        this.residents = new Residents(peers, leaders, shards, loop, connectMillis, firstNumber);
-        this.guests = new Guests(peers, shards, loop);
-        this.rollCalls = new RollCalls(peers, leaders, residents);
-        leaders.listen(residents::leaderChanged);
-        this.standings = new Standings(peers, leaders, shards, loop, residents);
-        leaders.listen((shard, _) -> rollCalls.answer(shard));
-        leaders.listen((shard, _) -> standings.doubt(shard));
+        this.localClients =
+                new LocalClients(peers, leaders, shards, loop, connectMillis, firstNumber);
+        this.remoteClients = new RemoteClients(peers, shards, loop);
+        this.reattachRounds = new ReattachRounds(peers, leaders, localClients);
+        leaders.listen(localClients::leaderChanged);
+        this.audit = new ReattachAudit(peers, leaders, shards, loop, localClients);
+        leaders.listen((shard, _) -> reattachRounds.answer(shard));
+        leaders.listen((shard, _) -> audit.doubt(shard));
     }
 
     // The other nodes' side. On the cluster loop.
@@ -67,10 +68,10 @@ public final class ClusterSessions implements SessionOwner {
     public void received(NodeId from, SessionMessage message) {
         loop.assertInside();
         switch (message) {
-            case SessionMessage.ToLeader command -> guests.received(from, command);
-            case SessionMessage.ToConnection answer -> residents.received(from, answer);
-            case SessionMessage.Roll roll -> rollCalls.received(from, roll);
-            case SessionMessage.Inquiry inquiry -> standings.received(from, inquiry);
+            case SessionMessage.ToLeader command -> remoteClients.received(from, command);
+            case SessionMessage.ToConnection answer -> localClients.received(from, answer);
+            case SessionMessage.Roll roll -> reattachRounds.received(from, roll);
+            case SessionMessage.Inquiry inquiry -> audit.received(from, inquiry);
         }
     }
 
@@ -82,7 +83,7 @@ public final class ClusterSessions implements SessionOwner {
      */
     public void callRoll(int shard, Collection<NodeId> others, Runnable then) {
         loop.assertInside();
-        rollCalls.call(shard, others, then);
+        reattachRounds.call(shard, others, then);
     }
 
     /**
@@ -94,11 +95,11 @@ public final class ClusterSessions implements SessionOwner {
      */
     public Runnable lost(NodeId node) {
         loop.assertInside();
-        Collection<RemoteOutlet> lost = guests.lost(node);
-        residents.left(node);
+        Collection<RemoteClientChannel> lost = remoteClients.lost(node);
+        localClients.left(node);
         return () -> {
-            guests.gone(node, lost);
-            rollCalls.left(node);
+            remoteClients.gone(node, lost);
+            reattachRounds.left(node);
         };
     }
 
@@ -108,8 +109,8 @@ public final class ClusterSessions implements SessionOwner {
      */
     public void forgottenBy(NodeId node) {
         loop.assertInside();
-        residents.left(node);
-        standings.forgottenBy(node);
+        localClients.left(node);
+        audit.forgottenBy(node);
     }
 
     /**
@@ -118,7 +119,7 @@ public final class ClusterSessions implements SessionOwner {
      */
     public void doubt() {
         loop.assertInside();
-        standings.doubt();
+        audit.doubt();
     }
 
     /**
@@ -127,7 +128,7 @@ public final class ClusterSessions implements SessionOwner {
      */
     public boolean isSettled() {
         loop.assertInside();
-        return standings.look();
+        return audit.look();
     }
 
     // The connections' side.
@@ -135,7 +136,7 @@ public final class ClusterSessions implements SessionOwner {
     @Override
     @AnyThread
     public void attach(AttachRequest request) {
-        loop.execute(() -> residents.attach(request));
+        loop.execute(() -> localClients.attach(request));
     }
 
     @Override
@@ -144,7 +145,7 @@ public final class ClusterSessions implements SessionOwner {
             String clientId, long attachment, boolean dropWill, long sessionExpirySeconds) {
         loop.execute(
                 () ->
-                        residents.detach(
+                        localClients.detach(
                                 clientId,
                                 attachment,
                                 new Connection.Ending(dropWill, sessionExpirySeconds)));
@@ -153,25 +154,26 @@ public final class ClusterSessions implements SessionOwner {
     @Override
     @AnyThread
     public void subscribe(String clientId, long attachment, SubscribeCommand command) {
-        loop.execute(() -> residents.tell(clientId, attachment, tie -> tie.subscribe(command)));
+        loop.execute(
+                () -> localClients.tell(clientId, attachment, link -> link.subscribe(command)));
     }
 
     @Override
     @AnyThread
     public void packets(String clientId, long attachment, List<Packet> packets) {
-        loop.execute(() -> residents.tell(clientId, attachment, tie -> tie.packets(packets)));
+        loop.execute(() -> localClients.tell(clientId, attachment, link -> link.packets(packets)));
     }
 
     @Override
     @AnyThread
     public void drained(String clientId, long attachment) {
-        loop.execute(() -> residents.drained(clientId, attachment));
+        loop.execute(() -> localClients.drained(clientId, attachment));
     }
 
     @Override
     @AnyThread
     public void leaderChangeSeen(String clientId, long attachment) {
-        loop.execute(() -> residents.leaderChangeSeen(clientId, attachment));
+        loop.execute(() -> localClients.leaderChangeSeen(clientId, attachment));
     }
 
     @Override

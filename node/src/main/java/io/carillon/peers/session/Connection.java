@@ -3,7 +3,7 @@ package io.carillon.peers.session;
 import io.carillon.loop.Loop;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
-import io.carillon.shard.Outlet;
+import io.carillon.shard.ClientChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ final class Connection {
     /** Ends the asking for an answer to the attach. */
     Loop.@Nullable Timer patience;
 
-    @Nullable Tie tie;
+    @Nullable LeaderLink link;
 
     /** The number of the last tie to another node that was lost, or 0. */
     long formerNumber;
@@ -59,8 +59,8 @@ final class Connection {
         return caller;
     }
 
-    Outlet outlet() {
-        return request.outlet();
+    ClientChannel channel() {
+        return request.channel();
     }
 
     int shard() {

@@ -49,21 +49,21 @@ final class Connections {
         byAttachment.get(connection.shard()).remove(connection.attachment(), connection);
     }
 
-    void tie(Connection connection, Tie tie) {
-        connection.tie = tie;
-        if (tie instanceof RemoteTie remote) {
+    void tie(Connection connection, LeaderLink link) {
+        connection.link = link;
+        if (link instanceof RemoteLeaderLink remote) {
             byNumber.put(remote.number(), connection);
         }
     }
 
     void untie(Connection connection) {
-        if (connection.tie instanceof RemoteTie remote) {
+        if (connection.link instanceof RemoteLeaderLink remote) {
             byNumber.remove(remote.number());
             byFormerNumber.remove(connection.formerNumber);
             connection.formerNumber = remote.number();
             byFormerNumber.put(remote.number(), connection);
         }
-        connection.tie = null;
+        connection.link = null;
     }
 
     @Nullable Connection attached(int shard, long attachment) {
@@ -73,8 +73,8 @@ final class Connections {
     /** The connection whose tie to that node has that number now. */
     @Nullable Connection tied(NodeId leader, long number) {
         Connection connection = byNumber.get(number);
-        Tie tie = connection == null ? null : connection.tie;
-        return tie != null && tie.leader().equals(leader) ? connection : null;
+        LeaderLink link = connection == null ? null : connection.link;
+        return link != null && link.leader().equals(leader) ? connection : null;
     }
 
     /** True if the tie was one of a connection that is here, and announces itself anew. */
@@ -89,7 +89,7 @@ final class Connections {
     /** Those that a node leads. */
     List<Connection> tiedTo(NodeId leader) {
         return byNumber.values().stream()
-                .filter(each -> each.tie != null && each.tie.leader().equals(leader))
+                .filter(each -> each.link != null && each.link.leader().equals(leader))
                 .toList();
     }
 

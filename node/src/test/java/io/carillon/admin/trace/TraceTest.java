@@ -13,7 +13,7 @@ import io.carillon.mqtt.packet.Pingreq;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.session.Decision;
+import io.carillon.session.DropRecord;
 import io.carillon.session.Watcher.Party;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,9 +84,10 @@ class TraceTest {
                 new Trace(
                         "n1", Subject.of(TraceRequest.newBuilder().setTopicFilter("a/#").build()));
         trace.decided(
-                ALICE, new Decision("a/b", QoS.AT_MOST_ONCE, Decision.Reason.SLOW_READER, 1, 0));
+                ALICE,
+                new DropRecord("a/b", QoS.AT_MOST_ONCE, DropRecord.Reason.SLOW_READER, 1, 0));
         trace.decided(
-                ALICE, new Decision("b", QoS.AT_MOST_ONCE, Decision.Reason.SLOW_READER, 1, 0));
+                ALICE, new DropRecord("b", QoS.AT_MOST_ONCE, DropRecord.Reason.SLOW_READER, 1, 0));
         List<TraceEvent> events = trace.read(0).getEventsList();
         assertEquals(1, events.size());
         assertEquals("dropped, as alice read too slowly", events.getFirst().getText());

@@ -2,11 +2,11 @@ package io.carillon.auth.certificate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.Logins;
-import io.carillon.auth.Verdict;
 import io.carillon.config.CertificateConfig;
 import io.carillon.config.CertificateName;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -60,7 +60,7 @@ final class CertificateCheckTest {
     void namesTheUser(CertificateName name, String user) {
         Login login = Logins.withCertificate("any", certificate);
         assertEquals(
-                Optional.of(new Verdict.Accepted(Identity.of(user, login))),
+                Optional.of(new AuthResult.Accepted(Identity.of(user, login))),
                 check(name, CertificateName.NONE, login));
     }
 
@@ -73,10 +73,10 @@ final class CertificateCheckTest {
     })
     void fixesTheClientId(String clientId, boolean its) {
         Login login = Logins.withCertificate(clientId, certificate);
-        Optional<Verdict.Final> opinion =
+        Optional<AuthResult.Final> opinion =
                 check(CertificateName.NONE, CertificateName.SAN_DNS, login);
-        Verdict.Final refused =
-                new Verdict.Refused(
+        AuthResult.Final refused =
+                new AuthResult.Refused(
                         ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
                         "its certificate is for another client id: [meter-7.example,"
                                 + " meter-7.old.example]");
@@ -86,10 +86,10 @@ final class CertificateCheckTest {
         CertificateCheck check =
                 new CertificateCheck(
                         new CertificateConfig(CertificateName.NONE, CertificateName.SAN_DNS));
-        List<Verdict> steps = new ArrayList<>();
+        List<AuthResult> steps = new ArrayList<>();
         new CertifiedMethod(new Trusting(), check).begin(login).step(null, steps::add);
         assertEquals(
-                List.of(its ? new Verdict.Accepted(Identity.of("ann", login)) : refused), steps);
+                List.of(its ? new AuthResult.Accepted(Identity.of("ann", login)) : refused), steps);
     }
 
     /** A method by which everybody is ann. */
@@ -101,7 +101,7 @@ final class CertificateCheckTest {
 
         @Override
         public Exchange begin(Login login) {
-            return (_, answer) -> answer.accept(new Verdict.Accepted(Identity.of("ann", login)));
+            return (_, answer) -> answer.accept(new AuthResult.Accepted(Identity.of("ann", login)));
         }
     }
 
@@ -109,7 +109,7 @@ final class CertificateCheckTest {
     void oneThatNamesNobodyIsRefused() {
         assertEquals(
                 Optional.of(
-                        new Verdict.Refused(
+                        new AuthResult.Refused(
                                 ReasonCode.NOT_AUTHORIZED,
                                 "its certificate has no cn to name the user by"
                                         + " (auth.certificate.userName)")),
@@ -145,9 +145,9 @@ final class CertificateCheckTest {
         assertEquals(name, CertificateNames.commonNames(subject).stream().findFirst().orElse(""));
     }
 
-    private static Optional<Verdict.Final> check(
+    private static Optional<AuthResult.Final> check(
             CertificateName userName, CertificateName clientId, Login login) {
-        List<Optional<Verdict.Final>> answers = new ArrayList<>();
+        List<Optional<AuthResult.Final>> answers = new ArrayList<>();
         new CertificateCheck(new CertificateConfig(userName, clientId)).check(login, answers::add);
         assertEquals(1, answers.size());
         return answers.getFirst();

@@ -11,11 +11,11 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import io.carillon.address.AddressGroups;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Logins;
-import io.carillon.auth.Verdict;
 import io.carillon.config.JwtConfig;
 import io.carillon.config.JwtConfig.PublicKeys;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -95,18 +95,18 @@ final class TokenCheckTest {
         return TokenIssuer.claims("ann").claim("client_id", "c-1");
     }
 
-    private Optional<Verdict.Final> ask(String password) throws Exception {
+    private Optional<AuthResult.Final> ask(String password) throws Exception {
         return begin(password).get(20, TimeUnit.SECONDS);
     }
 
-    private CompletableFuture<Optional<Verdict.Final>> begin(String password) {
-        CompletableFuture<Optional<Verdict.Final>> answer = new CompletableFuture<>();
+    private CompletableFuture<Optional<AuthResult.Final>> begin(String password) {
+        CompletableFuture<Optional<AuthResult.Final>> answer = new CompletableFuture<>();
         check.check(Logins.withPassword("c-1", "any name", password), answer::complete);
         return answer;
     }
 
     private Identity accepted(String password) throws Exception {
-        return assertInstanceOf(Verdict.Accepted.class, ask(password).orElseThrow()).identity();
+        return assertInstanceOf(AuthResult.Accepted.class, ask(password).orElseThrow()).identity();
     }
 
     @Test
@@ -166,7 +166,8 @@ final class TokenCheckTest {
     }
 
     private void assertRefused(String cause, String token) throws Exception {
-        Verdict.Refused refused = assertInstanceOf(Verdict.Refused.class, ask(token).orElseThrow());
+        AuthResult.Refused refused =
+                assertInstanceOf(AuthResult.Refused.class, ask(token).orElseThrow());
         assertTrue(refused.cause().contains(cause), refused.cause());
         assertEquals(
                 cause.contains("client id")
@@ -186,14 +187,14 @@ final class TokenCheckTest {
         for (String token : wrong.subList(0, 100)) {
             assertRefused("signature of its token is wrong", token);
         }
-        List<CompletableFuture<Optional<Verdict.Final>>> answers = new ArrayList<>();
+        List<CompletableFuture<Optional<AuthResult.Final>>> answers = new ArrayList<>();
         for (String token : wrong) {
             answers.add(begin(token));
         }
         long heldOff = 0;
-        for (CompletableFuture<Optional<Verdict.Final>> answer : answers) {
-            Verdict.Final verdict = answer.get(20, TimeUnit.SECONDS).orElseThrow();
-            if (assertInstanceOf(Verdict.Refused.class, verdict).reason()
+        for (CompletableFuture<Optional<AuthResult.Final>> answer : answers) {
+            AuthResult.Final verdict = answer.get(20, TimeUnit.SECONDS).orElseThrow();
+            if (assertInstanceOf(AuthResult.Refused.class, verdict).reason()
                     == ReasonCode.CONNECTION_RATE_EXCEEDED) {
                 heldOff++;
             }

@@ -8,9 +8,9 @@ import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.MACSigner;
 import io.carillon.address.AddressGroups;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Logins;
-import io.carillon.auth.Verdict;
 import io.carillon.config.JwtConfig;
 import io.carillon.testing.TokenIssuer;
 import java.io.IOException;
@@ -67,8 +67,8 @@ class TokenFuzzTest {
         }
     }
 
-    private static Optional<Verdict.Final> ask(String password) throws Exception {
-        CompletableFuture<Optional<Verdict.Final>> answer = new CompletableFuture<>();
+    private static Optional<AuthResult.Final> ask(String password) throws Exception {
+        CompletableFuture<Optional<AuthResult.Final>> answer = new CompletableFuture<>();
         CHECK.check(Logins.withPassword("c", "u", password), answer::complete);
         return answer.get(20, TimeUnit.SECONDS);
     }
@@ -89,7 +89,7 @@ class TokenFuzzTest {
     @FuzzTest
     void anyToken(byte[] data) throws Exception {
         if (ask(new String(data, StandardCharsets.UTF_8)).orElse(null)
-                instanceof Verdict.Accepted accepted) {
+                instanceof AuthResult.Accepted accepted) {
             throw new AssertionError("it let in " + accepted);
         }
     }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.address.AddressGroups;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -81,14 +81,15 @@ final class PasswordCheckTest {
         // Until it is right.
         for (String user : List.of("ann", "bob")) {
             file.set(user, PasswordFile.hash("old".getBytes(UTF_8), false));
-            assertInstanceOf(Verdict.Accepted.class, check(last, user, "old").join().orElseThrow());
+            assertInstanceOf(
+                    AuthResult.Accepted.class, check(last, user, "old").join().orElseThrow());
         }
     }
 
     /** Who begins with all guesses at once gets no more of them looked at. */
     @Test
     void ofManyGuessesAtOnceFewAreHashed() {
-        List<CompletableFuture<Optional<Verdict.Final>>> guesses = new ArrayList<>();
+        List<CompletableFuture<Optional<AuthResult.Final>>> guesses = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             guesses.add(check(last, "ann", "guess-" + i));
         }
@@ -119,13 +120,13 @@ final class PasswordCheckTest {
         }
     }
 
-    private static ReasonCode refusal(CompletableFuture<Optional<Verdict.Final>> answer) {
-        return assertInstanceOf(Verdict.Refused.class, answer.join().orElseThrow()).reason();
+    private static ReasonCode refusal(CompletableFuture<Optional<AuthResult.Final>> answer) {
+        return assertInstanceOf(AuthResult.Refused.class, answer.join().orElseThrow()).reason();
     }
 
-    private CompletableFuture<Optional<Verdict.Final>> check(
+    private CompletableFuture<Optional<AuthResult.Final>> check(
             PasswordCheck check, String user, String password) {
-        CompletableFuture<Optional<Verdict.Final>> answer = new CompletableFuture<>();
+        CompletableFuture<Optional<AuthResult.Final>> answer = new CompletableFuture<>();
         byte[] bytes = password == null ? null : password.getBytes(UTF_8);
         check.check(
                 new Login("client-1", user, bytes, null, ADDRESS, ADDRESS, "tcp"),

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.address.AddressGroups;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.EnhancedAuthenticator.Exchange;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
-import io.carillon.auth.Verdict;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -60,9 +60,9 @@ final class ScramTest {
     void bothSidesProveThemselves(String digest) {
         Exchange exchange = method(digest).begin(login());
         ScramClient client = new ScramClient(digest, USER, "pencil", "abc");
-        Verdict.Accepted accepted =
+        AuthResult.Accepted accepted =
                 assertInstanceOf(
-                        Verdict.Accepted.class,
+                        AuthResult.Accepted.class,
                         step(exchange, client.answer(challenge(exchange, client.first()))));
         assertEquals(USER, accepted.identity().userName());
         assertTrue(client.trusts(new String(accepted.data(), UTF_8)));
@@ -81,8 +81,9 @@ final class ScramTest {
         ScramClient client = new ScramClient("SHA-256", user, "pen", "abc");
         String challenge = challenge(exchange, client.first());
         assertTrue(challenge.endsWith(",i=16384"), challenge);
-        Verdict.Refused refused =
-                assertInstanceOf(Verdict.Refused.class, step(exchange, client.answer(challenge)));
+        AuthResult.Refused refused =
+                assertInstanceOf(
+                        AuthResult.Refused.class, step(exchange, client.answer(challenge)));
         assertEquals(ReasonCode.NOT_AUTHORIZED, refused.reason());
     }
 
@@ -164,10 +165,10 @@ final class ScramTest {
         assertEquals(20, counts.heldOff().sum());
     }
 
-    private static void assertMalformed(Verdict verdict) {
+    private static void assertMalformed(AuthResult result) {
         assertEquals(
                 ReasonCode.PROTOCOL_ERROR,
-                assertInstanceOf(Verdict.Refused.class, verdict).reason());
+                assertInstanceOf(AuthResult.Refused.class, result).reason());
     }
 
     private String salt(String digest, String user) {
@@ -187,12 +188,12 @@ final class ScramTest {
     }
 
     private static String challenge(Exchange exchange, String text) {
-        Verdict verdict = step(exchange, text);
-        return new String(assertInstanceOf(Verdict.Challenge.class, verdict).data(), UTF_8);
+        AuthResult result = step(exchange, text);
+        return new String(assertInstanceOf(AuthResult.Challenge.class, result).data(), UTF_8);
     }
 
-    private static Verdict step(Exchange exchange, String text) {
-        List<Verdict> answers = new ArrayList<>();
+    private static AuthResult step(Exchange exchange, String text) {
+        List<AuthResult> answers = new ArrayList<>();
         exchange.step(text.getBytes(UTF_8), answers::add);
         assertEquals(1, answers.size());
         return answers.getFirst();

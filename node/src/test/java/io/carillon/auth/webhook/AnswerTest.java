@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.auth.AuthException;
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.Logins;
-import io.carillon.auth.Verdict;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +38,7 @@ final class AnswerTest {
                         null,
                         Instant.ofEpochSecond(1_800_000_000));
         assertEquals(
-                Optional.of(new Verdict.Accepted(Identity.of("anna", login, grant))),
+                Optional.of(new AuthResult.Accepted(Identity.of("anna", login, grant))),
                 answer.verdict(login));
     }
 

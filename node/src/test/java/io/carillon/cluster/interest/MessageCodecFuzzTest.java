@@ -20,8 +20,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MessageCodecFuzzTest {
 
     static Stream<Arguments> messages() {
-        Reign node = new Reign(new Owner.OfNode(new NodeId("n-1")), new Epoch(7, 1));
-        Reign shard = new Reign(new Owner.OfShard(new ShardId(300)), new Epoch(1L << 40, 2));
+        SourceEpoch node =
+                new SourceEpoch(new InterestSource.OfNode(new NodeId("n-1")), new Epoch(7, 1));
+        SourceEpoch shard =
+                new SourceEpoch(
+                        new InterestSource.OfShard(new ShardId(300)), new Epoch(1L << 40, 2));
         Digest digest = new Digest(2, -1, 1);
         List<Change.Add> wants =
                 List.of(

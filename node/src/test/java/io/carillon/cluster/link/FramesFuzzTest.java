@@ -41,9 +41,9 @@ class FramesFuzzTest {
                         RECEIVED,
                         List.of(
                                 new Outgoing.Lossy((byte) 1, new byte[] {1}, false),
-                                new Kept((byte) 2, new byte[] {2}),
+                                new ReliableMessage((byte) 2, new byte[] {2}),
                                 new Outgoing.Question((byte) 3, new byte[] {3}, call),
-                                new Kept((byte) 4, new byte[0])));
+                                new ReliableMessage((byte) 4, new byte[0])));
         Frame answers =
                 new AnswersFrame(
                         List.of(new Answer(5, true, new byte[] {1}), Answer.refusal(6, "no")));

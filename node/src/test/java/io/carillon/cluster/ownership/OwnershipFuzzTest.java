@@ -8,12 +8,12 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.ownership.founding.Charter;
-import io.carillon.cluster.ownership.founding.FoundingBytes;
-import io.carillon.cluster.ownership.founding.Standing;
-import io.carillon.cluster.ownership.intent.Intention;
-import io.carillon.cluster.ownership.intent.Notice;
-import io.carillon.cluster.ownership.intent.NoticeBytes;
+import io.carillon.cluster.ownership.founding.BootstrapCodec;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.ownership.founding.BootstrapStatus;
+import io.carillon.cluster.ownership.intent.ScalingNotice;
+import io.carillon.cluster.ownership.intent.ScalingNoticeCodec;
+import io.carillon.cluster.ownership.intent.ScalingRequest;
 import io.carillon.testing.Cost;
 import java.util.Arrays;
 import java.util.List;
@@ -38,21 +38,27 @@ class OwnershipFuzzTest {
         List<Voter> voters = List.of(first, second);
         Ownership led =
                 new Ownership(new ShardId(3), new Epoch(5, 1), 2, node, voters, Set.of(node));
-        Charter charter =
-                new Charter(
+        BootstrapRecord bootstrapRecord =
+                new BootstrapRecord(
                         "c",
                         2,
-                        List.of(new Home(first, "z"), new Home(second, "")),
+                        List.of(new NodePlacement(first, "z"), new NodePlacement(second, "")),
                         new ShardMap(List.of(voters, List.of(second))));
         return Stream.of(
                 seed(OWNERSHIP, OwnershipBytes.encode(led)),
-                seed(FOUNDING, FoundingBytes.encode(new Standing(first, charter, true))),
-                seed(FOUNDING, FoundingBytes.encode(new Standing(first, null, false, true))),
+                seed(
+                        FOUNDING,
+                        BootstrapCodec.encode(new BootstrapStatus(first, bootstrapRecord, true))),
+                seed(
+                        FOUNDING,
+                        BootstrapCodec.encode(new BootstrapStatus(first, null, false, true))),
                 seed(
                         2,
-                        NoticeBytes.encode(
-                                new Notice(
-                                        new Intention(true, Set.of(node)), false, Set.of(node)))));
+                        ScalingNoticeCodec.encode(
+                                new ScalingNotice(
+                                        new ScalingRequest(true, Set.of(node)),
+                                        false,
+                                        Set.of(node)))));
     }
 
     private static Arguments seed(int kind, byte[] message) {
@@ -76,8 +82,12 @@ class OwnershipFuzzTest {
                         case OWNERSHIP ->
                                 read(message, OwnershipBytes::decode, OwnershipBytes::encode);
                         case FOUNDING ->
-                                read(message, FoundingBytes::decode, FoundingBytes::encode);
-                        default -> read(message, NoticeBytes::decode, NoticeBytes::encode);
+                                read(message, BootstrapCodec::decode, BootstrapCodec::encode);
+                        default ->
+                                read(
+                                        message,
+                                        ScalingNoticeCodec::decode,
+                                        ScalingNoticeCodec::encode);
                     }
                 });
     }

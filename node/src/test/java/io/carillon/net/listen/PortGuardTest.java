@@ -8,10 +8,10 @@ import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.Batch;
-import io.carillon.cluster.link.Kept;
 import io.carillon.cluster.link.LinkIdentity;
 import io.carillon.cluster.link.LinkSettings;
 import io.carillon.cluster.link.PeerListener;
+import io.carillon.cluster.link.ReliableMessage;
 import io.carillon.cluster.link.grpc.GrpcLinks;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -176,7 +176,7 @@ final class PortGuardTest {
                     public void down(NodeId peer, String reason) {}
 
                     @Override
-                    public void returned(NodeId peer, List<Kept> messages) {}
+                    public void returned(NodeId peer, List<ReliableMessage> messages) {}
 
                     @Override
                     public void tooLarge(NodeId peer, byte kind, byte[] body) {}

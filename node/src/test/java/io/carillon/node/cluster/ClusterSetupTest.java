@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.interest.Owner;
+import io.carillon.cluster.interest.InterestSource;
 import io.carillon.cluster.interest.SharedPages.Page;
 import io.carillon.cluster.interest.SharedPages.PageKey;
 import io.carillon.cluster.membership.ClusterMember;
@@ -124,8 +124,8 @@ final class ClusterSetupTest {
         try {
             LookupPages pages = new LookupPages(member.lookupMap("pages", () -> {}));
             NodeId self = member.members().self();
-            PageKey one = new PageKey(new Owner.OfNode(self), 1);
-            PageKey two = new PageKey(new Owner.OfNode(self), 2);
+            PageKey one = new PageKey(new InterestSource.OfNode(self), 1);
+            PageKey two = new PageKey(new InterestSource.OfNode(self), 2);
             byte[] content = {1, 2, 3};
             // Its majority is looked at once a second: the first write may be too early.
             await().ignoreExceptions()

@@ -6,11 +6,11 @@ import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.Frame;
-import io.carillon.cluster.link.Kept;
 import io.carillon.cluster.link.LinkIdentity;
 import io.carillon.cluster.link.LinkSettings;
 import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.PeerListener;
+import io.carillon.cluster.link.ReliableMessage;
 import io.carillon.cluster.link.Wire;
 import io.carillon.cluster.membership.HostPort;
 import io.carillon.cluster.membership.Peer;
@@ -113,7 +113,7 @@ class ReachTest {
                     public void down(NodeId peer, String reason) {}
 
                     @Override
-                    public void returned(NodeId peer, List<Kept> messages) {}
+                    public void returned(NodeId peer, List<ReliableMessage> messages) {}
 
                     @Override
                     public void tooLarge(NodeId peer, byte kind, byte[] body) {}

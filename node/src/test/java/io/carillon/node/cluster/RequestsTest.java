@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.ownership.intent.Intention;
+import io.carillon.cluster.ownership.intent.ScalingRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,13 +21,13 @@ class RequestsTest {
 
     @Test
     void nothingIsAskedForWithoutFiles() throws IOException {
-        assertEquals(Intention.NONE, new Requests(dir).read());
+        assertEquals(ScalingRequest.NONE, new Requests(dir).read());
     }
 
     @Test
     void anEmptyFileAsksToLeave() throws IOException {
         Files.createFile(dir.resolve("leave"));
-        assertEquals(new Intention(true, Set.of()), new Requests(dir).read());
+        assertEquals(new ScalingRequest(true, Set.of()), new Requests(dir).read());
     }
 
     @Test
@@ -67,10 +67,10 @@ class RequestsTest {
         Requests requests = new Requests(dir);
         requests.leave(true);
         requests.leave(true);
-        assertEquals(new Intention(true, Set.of()), requests.read());
+        assertEquals(new ScalingRequest(true, Set.of()), requests.read());
         requests.leave(false);
         requests.leave(false);
-        assertEquals(Intention.NONE, requests.read());
+        assertEquals(ScalingRequest.NONE, requests.read());
     }
 
     @Test
@@ -90,15 +90,15 @@ class RequestsTest {
         Files.write(dir.resolve("gone"), new byte[100_000]);
         assertThrows(IOException.class, () -> new Requests(dir).read());
         StringBuilder many = new StringBuilder();
-        for (int i = 0; i <= Intention.GONE_MAX; i++) {
+        for (int i = 0; i <= ScalingRequest.GONE_MAX; i++) {
             many.append("node-").append(i).append('\n');
         }
         Files.writeString(dir.resolve("gone"), many);
         assertThrows(IOException.class, () -> new Requests(dir).read());
     }
 
-    private static Intention gone(String... names) {
-        return new Intention(
+    private static ScalingRequest gone(String... names) {
+        return new ScalingRequest(
                 false, Arrays.stream(names).map(NodeId::new).collect(Collectors.toSet()));
     }
 }

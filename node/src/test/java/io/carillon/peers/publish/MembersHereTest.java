@@ -9,13 +9,13 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.Origin;
-import io.carillon.shard.Lane;
-import io.carillon.shard.Parcel.Purpose;
+import io.carillon.record.PublishSequence;
+import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.Publication;
 import io.carillon.shard.Receipt;
+import io.carillon.shard.ShardMessage.Purpose;
+import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
-import io.carillon.topic.Lanes;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
@@ -30,19 +30,21 @@ final class MembersHereTest {
     private static final long SELF = -7;
     private static final long FORMER = -8;
     private static final TopicFilter FILTER = TopicFilter.of("$share/g/t");
-    private static final Origin ORIGIN = new Origin(3, 1, false);
+    private static final PublishSequence ORIGIN = new PublishSequence(3, 1, false);
 
-    private final TopicTrie trie = new TopicTrie(new Lanes(2, 1), FilterListener.NONE);
-    private final Given given = new Given();
+    private final TopicTrie trie = new TopicTrie(new DeliveryLoops(2, 1), FilterListener.NONE);
+    private final SharedDeduplication sharedDeduplication = new SharedDeduplication();
     private final List<String> got = new ArrayList<>();
-    private final List<@Nullable Origin> handedOn = new ArrayList<>();
+    private final List<@Nullable PublishSequence> handedOn = new ArrayList<>();
     private final List<ReasonCode> answers = new ArrayList<>();
     private final MembersHere members =
             new MembersHere(
                     trie,
-                    List.<Lane>of(new OnceLane(this::got, given), new OnceLane(this::got, given)),
+                    List.<DeliveryLoop>of(
+                            new DeduplicatingLoop(this::got, sharedDeduplication),
+                            new DeduplicatingLoop(this::got, sharedDeduplication)),
                     Elsewhere::new,
-                    given,
+                    sharedDeduplication,
                     SELF);
 
     private record Member(int lane, String clientId) implements Subscriber {
@@ -60,7 +62,7 @@ final class MembersHereTest {
                 TopicFilter sharedFilter,
                 String leavingClientId,
                 Receipt receipt) {
-            handedOn.add(publication.origin());
+            handedOn.add(publication.sequence());
             receipt.done(ReasonCode.SUCCESS);
         }
     }
@@ -80,10 +82,10 @@ final class MembersHereTest {
         return member;
     }
 
-    private void give(@Nullable Origin origin, long start) {
+    private void give(@Nullable PublishSequence sequence, long start) {
         Message message = Message.of(Topic.of("t"), new byte[1]);
         members.give(
-                new Publication(message, QoS.EXACTLY_ONCE, false, "p", 1, origin),
+                new Publication(message, QoS.EXACTLY_ONCE, false, "p", 1, sequence),
                 new Purpose.Member(FILTER.text(), start),
                 answers::add);
     }
@@ -93,9 +95,9 @@ final class MembersHereTest {
         joins(0, "anna");
         joins(1, "emil");
         give(ORIGIN, SELF);
-        give(new Origin(3, 1, true), SELF);
+        give(new PublishSequence(3, 1, true), SELF);
         assertEquals(1, got.size(), got::toString);
-        give(new Origin(3, 2, true), SELF);
+        give(new PublishSequence(3, 2, true), SELF);
         assertEquals(2, got.size(), got::toString);
         assertEquals(3, answers.size());
     }
@@ -106,9 +108,9 @@ final class MembersHereTest {
         Member anna = joins(0, "anna");
         give(ORIGIN, SELF);
         trie.unsubscribe(anna, FILTER);
-        give(new Origin(3, 1, true), SELF);
+        give(new PublishSequence(3, 1, true), SELF);
         joins(1, "emil");
-        give(new Origin(3, 1, true), SELF);
+        give(new PublishSequence(3, 1, true), SELF);
         assertEquals(List.of("anna"), got);
         assertEquals(List.of(), handedOn);
         assertEquals(3, answers.size());
@@ -117,9 +119,9 @@ final class MembersHereTest {
     @Test
     void whatNobodyHereHasGoesOnOnce() {
         give(ORIGIN, SELF);
-        give(new Origin(3, 1, true), SELF);
+        give(new PublishSequence(3, 1, true), SELF);
         joins(1, "emil");
-        give(new Origin(3, 1, true), SELF);
+        give(new PublishSequence(3, 1, true), SELF);
         assertEquals(1, handedOn.size());
         assertEquals(List.of(), got);
         assertEquals(3, answers.size());

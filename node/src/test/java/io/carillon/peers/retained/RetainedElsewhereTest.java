@@ -20,17 +20,17 @@ import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.QueueLimits;
-import io.carillon.shard.Announcements;
 import io.carillon.shard.Publication;
 import io.carillon.shard.RetainedPage;
 import io.carillon.shard.Rights;
+import io.carillon.shard.RouteAnnouncer;
 import io.carillon.shard.ShardMetrics;
 import io.carillon.shard.ShardSettings;
 import io.carillon.shard.Shards;
 import io.carillon.shard.Spaces;
 import io.carillon.storage.memory.MemoryStore;
+import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
-import io.carillon.topic.Lanes;
 import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,8 +60,8 @@ class RetainedElsewhereTest {
                     1,
                     log,
                     _ -> store,
-                    new TopicTrie(new Lanes(1, 1), FilterListener.NONE),
-                    Announcements.NONE,
+                    new TopicTrie(new DeliveryLoops(1, 1), FilterListener.NONE),
+                    RouteAnnouncer.NONE,
                     () -> {
                         throw new AssertionError("nothing is published");
                     },

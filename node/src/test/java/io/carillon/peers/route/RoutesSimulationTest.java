@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.Epoch;
-import io.carillon.topic.LaneTargets;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.LoopTargets;
 import io.carillon.topic.SharedGroup;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * any loop, and within, whoever has got a SUBACK is found from every node.
  */
 class RoutesSimulationTest {
-    private static final Lanes LANES = TestCluster.LANES;
+    private static final DeliveryLoops LANES = TestCluster.LANES;
     private static final int STEPS = 1_500;
     private static final String[] TOPICS = {"a", "b/1", "b/2", "c/d/e"};
     private static final String GROUP = "$share/g/b/1";
@@ -218,7 +218,7 @@ class RoutesSimulationTest {
             for (String topic : TOPICS) {
                 Set<Integer> lanes = new HashSet<>();
                 Set<String> here = new HashSet<>();
-                for (LaneTargets lane : node.match(topic).lanes()) {
+                for (LoopTargets lane : node.match(topic).lanes()) {
                     lanes.add(lane.lane());
                     lane.targets().forEach(each -> here.add(each.subscriber().clientId()));
                 }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.Epoch;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,7 +167,7 @@ class RoutesTest {
         b.subscribe("b");
         cluster.settle();
         int lane = c.match("a").lanes()[0].lane();
-        assertEquals(Lanes.Kind.PEER, TestCluster.LANES.kind(lane));
+        assertEquals(DeliveryLoops.Kind.PEER, TestCluster.LANES.kind(lane));
         cluster.down(a);
         c.loop.execute(() -> c.routes.nodeGone(a.id));
         cluster.settle();
@@ -202,15 +202,15 @@ class RoutesTest {
                 Map.of("node node-0", 20, "node node-1", 10, "dora", 10, "emil", 10, "finn", 10),
                 c.picks("jobs", 60));
         // What arrives is for a member of the party that was picked.
-        assertEquals("node-1-client-1", pickHere(b, group, Lanes.TRANSIENTS));
-        assertNull(pickHere(b, group, Lanes.partyOf(1)));
+        assertEquals("node-1-client-1", pickHere(b, group, DeliveryLoops.TRANSIENTS));
+        assertNull(pickHere(b, group, DeliveryLoops.partyOf(1)));
         assertEquals(
                 Set.of("dora", "emil", "finn"),
                 Set.of(
-                        pickHere(c, group, Lanes.partyOf(1)) + "",
-                        pickHere(c, group, Lanes.partyOf(1)) + "",
-                        pickHere(c, group, Lanes.partyOf(1)) + ""));
-        assertNull(pickHere(c, group, Lanes.TRANSIENTS));
+                        pickHere(c, group, DeliveryLoops.partyOf(1)) + "",
+                        pickHere(c, group, DeliveryLoops.partyOf(1)) + "",
+                        pickHere(c, group, DeliveryLoops.partyOf(1)) + ""));
+        assertNull(pickHere(c, group, DeliveryLoops.TRANSIENTS));
     }
 
     private static @Nullable String pickHere(TestNode node, String group, int party) {

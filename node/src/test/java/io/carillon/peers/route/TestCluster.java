@@ -7,7 +7,7 @@ import io.carillon.cluster.interest.InterestSettings;
 import io.carillon.cluster.interest.SharedPages;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Nodes with routes in one thread; between them messages in order, and a shared map. */
 final class TestCluster {
-    static final Lanes LANES = new Lanes(2, 2);
+    static final DeliveryLoops LANES = new DeliveryLoops(2, 2);
     static final InterestSettings SETTINGS = InterestSettings.of("secret");
 
     private record Way(TestNode from, TestNode to) {}

@@ -2,13 +2,13 @@ package io.carillon.peers.route;
 
 import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.interest.InFlightWork;
 import io.carillon.cluster.interest.Interest;
-import io.carillon.cluster.interest.PriorWork;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.topic.LaneTargets;
-import io.carillon.topic.Lanes;
+import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
 import io.carillon.topic.Subscriber;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
 
 /** A node: its cluster loop, one loop for shards, and its routes. */
 final class TestNode {
-    static final Lanes LANES = TestCluster.LANES;
+    static final DeliveryLoops LANES = TestCluster.LANES;
 
     final NodeId id;
     final ManualLoop loop;
@@ -45,7 +45,7 @@ final class TestNode {
                                         new Epoch(1, 1),
                                         (to, bytes) -> cluster.send(this, to, bytes),
                                         cluster.pagesOf(id),
-                                        PriorWork.NONE,
+                                        InFlightWork.NONE,
                                         TestCluster.SETTINGS,
                                         _ -> 0,
                                         Runnable::run)));
@@ -76,7 +76,7 @@ final class TestNode {
     /** Whom a message goes to, as text. */
     List<String> receivers(String topic) {
         List<String> receivers = new ArrayList<>();
-        for (LaneTargets lane : match(topic).lanes()) {
+        for (LoopTargets lane : match(topic).lanes()) {
             lane.targets().forEach(target -> receivers.add(target.subscriber().clientId()));
         }
         receivers.sort(null);
@@ -84,7 +84,7 @@ final class TestNode {
     }
 
     boolean reaches(String topic, int lane) {
-        for (LaneTargets each : match(topic).lanes()) {
+        for (LoopTargets each : match(topic).lanes()) {
             if (each.lane() == lane) {
                 return true;
             }

@@ -14,11 +14,11 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
-import io.carillon.session.Exchanges;
+import io.carillon.session.FailoverReplay;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
-import io.carillon.shard.Outlet;
+import io.carillon.shard.ClientChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A connection as a node's network layer has it: what comes for it goes by the event loop. */
-final class TestConnection implements Outlet, Exchanges.ToSession {
+final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
     final TestNode node;
     final String id;
     private final int receiveMaximum;
@@ -34,7 +34,7 @@ final class TestConnection implements Outlet, Exchanges.ToSession {
     @Nullable Attached attached;
     @Nullable ReasonCode refused;
     @Nullable ReasonCode closed;
-    private @Nullable Exchanges exchanges;
+    private @Nullable FailoverReplay replay;
     private final List<Packet> batch = new ArrayList<>();
     private boolean gone;
     volatile boolean congested;
@@ -149,8 +149,8 @@ final class TestConnection implements Outlet, Exchanges.ToSession {
                 });
     }
 
-    private Exchanges link() {
-        Exchanges now = exchanges;
+    private FailoverReplay link() {
+        FailoverReplay now = replay;
         assertNotNull(now);
         return now;
     }
@@ -226,7 +226,7 @@ final class TestConnection implements Outlet, Exchanges.ToSession {
                         node.sessions.detach(id, answer.attachment(), true, -1);
                     } else if (answer.durable()) {
                         int window = Math.min(receiveMaximum, TestNode.INFLIGHT_MAX);
-                        exchanges = new Exchanges(this, !answer.sessionPresent(), window);
+                        replay = new FailoverReplay(this, !answer.sessionPresent(), window);
                     }
                 });
     }

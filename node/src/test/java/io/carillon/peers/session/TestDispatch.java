@@ -3,12 +3,12 @@ package io.carillon.peers.session;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.record.Origin;
-import io.carillon.shard.Choice;
-import io.carillon.shard.Parcel;
+import io.carillon.record.PublishSequence;
 import io.carillon.shard.Publication;
-import io.carillon.shard.Publisher;
 import io.carillon.shard.Receipt;
+import io.carillon.shard.ShardMessage;
+import io.carillon.shard.ShardRouter;
+import io.carillon.shard.SharedSelection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A node's publications on their way to all shards: in order, and again in order to the next leader
  * of a shard, until each has answered. What is under way arrives when the test says so.
  */
-final class TestDispatch implements Publisher {
+final class TestDispatch implements ShardRouter {
     private static final long RETRY_MILLIS = 100;
     private static final AtomicLong STARTS = new AtomicLong();
 
@@ -68,22 +68,22 @@ final class TestDispatch implements Publisher {
     }
 
     @Override
-    public Choice choose(Topic topic) {
-        return Choice.NONE; // no shared subscription is in play
+    public SharedSelection choose(Topic topic) {
+        return SharedSelection.NONE; // no shared subscription is in play
     }
 
     @Override
-    public void publish(Publication publication, Choice choice, Receipt receipt) {
+    public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
         publish(publication, receipt);
     }
 
     @Override
-    public Choice choose(TopicFilter sharedFilter) {
+    public SharedSelection choose(TopicFilter sharedFilter) {
         throw new AssertionError("no shared subscription is in play: " + sharedFilter);
     }
 
     @Override
-    public void give(Publication publication, Choice choice, Receipt receipt) {
+    public void give(Publication publication, SharedSelection selection, Receipt receipt) {
         throw new AssertionError("no shared subscription is in play: " + publication);
     }
 
@@ -103,7 +103,7 @@ final class TestDispatch implements Publisher {
         way.round++;
         for (Entry entry : List.copyOf(way.unanswered)) {
             Publication was = entry.publication;
-            Origin origin = was.origin();
+            PublishSequence sequence = was.sequence();
             send(
                     shard,
                     entry,
@@ -113,9 +113,10 @@ final class TestDispatch implements Publisher {
                             was.retain(),
                             was.publisherId(),
                             was.attachment(),
-                            origin == null
+                            sequence == null
                                     ? null
-                                    : new Origin(origin.session(), origin.number(), true)));
+                                    : new PublishSequence(
+                                            sequence.session(), sequence.number(), true)));
         }
     }
 
@@ -125,15 +126,15 @@ final class TestDispatch implements Publisher {
         if (leader != null && !way.held) {
             long round = way.round;
             long first = way.unanswered.getFirst().number;
-            Parcel parcel =
-                    new Parcel(
+            ShardMessage shardMessage =
+                    new ShardMessage(
                             publication,
-                            new Parcel.Purpose.Matching(),
-                            new Parcel.Order(sender, entry.number, first));
+                            new ShardMessage.Purpose.Matching(),
+                            new ShardMessage.Order(sender, entry.number, first));
             way.underWay.add(
                     () ->
                             leader.shardLoop.execute(
-                                    () -> give(leader, shard, round, entry, parcel)));
+                                    () -> give(leader, shard, round, entry, shardMessage)));
         }
     }
 
@@ -147,9 +148,11 @@ final class TestDispatch implements Publisher {
         return true;
     }
 
-    private void give(TestNode leader, int shard, long round, Entry entry, Parcel parcel) {
+    private void give(
+            TestNode leader, int shard, long round, Entry entry, ShardMessage shardMessage) {
         if (leader.equals(replicas.get(shard).leader())) {
-            leader.shards.give(shard, parcel, outcome -> answered(shard, round, entry, outcome));
+            leader.shards.give(
+                    shard, shardMessage, outcome -> answered(shard, round, entry, outcome));
         } else {
             answered(shard, round, entry, ReasonCode.USE_ANOTHER_SERVER);
         }

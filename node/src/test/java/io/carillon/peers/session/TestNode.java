@@ -11,8 +11,8 @@ import io.carillon.peers.SessionMessage;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.peers.UnreadableMessage;
 import io.carillon.session.QueueLimits;
-import io.carillon.shard.Announcements;
 import io.carillon.shard.Rights;
+import io.carillon.shard.RouteAnnouncer;
 import io.carillon.shard.ShardMetrics;
 import io.carillon.shard.ShardSettings;
 import io.carillon.shard.Shards;
@@ -163,7 +163,7 @@ final class TestNode {
     }
 
     /** What the shards hear of other nodes. */
-    private final class Members implements Announcements {
+    private final class Members implements RouteAnnouncer {
         @Override
         public void lead(int shard, Epoch epoch) {}
 

@@ -2,7 +2,7 @@ package io.carillon.cluster.ownership.founding;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.ownership.Home;
+import io.carillon.cluster.ownership.NodePlacement;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -19,11 +19,11 @@ final class WaitReason {
      * @param withData those that have data from when they ran alone
      */
     static String toDraw(
-            FoundingRules rules,
-            Collection<Home> visible,
-            List<Home> silent,
+            BootstrapRules rules,
+            Collection<NodePlacement> visible,
+            List<NodePlacement> silent,
             Collection<Voter> withData) {
-        List<Home> founders = Charter.founders(rules, visible, withData);
+        List<NodePlacement> founders = BootstrapRecord.founders(rules, visible, withData);
         List<NodeId> leftOut =
                 withData.stream().map(Voter::node).filter(node -> !rules.mayFound(node)).toList();
         if (!leftOut.isEmpty()) {
@@ -45,17 +45,17 @@ final class WaitReason {
     }
 
     /** Before the charter is in force. */
-    static String toFound(Charter charter, Set<Voter> holders) {
+    static String toFound(BootstrapRecord bootstrapRecord, Set<Voter> holders) {
         String missing =
-                charter.founders().stream()
-                        .map(Home::voter)
+                bootstrapRecord.founders().stream()
+                        .map(NodePlacement::voter)
                         .filter(voter -> !holders.contains(voter))
                         .map(Voter::toString)
                         .collect(Collectors.joining(", "));
         return "founding the cluster waits until these have stored its charter: " + missing;
     }
 
-    private static List<NodeId> names(Collection<Home> homes) {
-        return homes.stream().map(Home::node).sorted().toList();
+    private static List<NodeId> names(Collection<NodePlacement> homes) {
+        return homes.stream().map(NodePlacement::node).sorted().toList();
     }
 }

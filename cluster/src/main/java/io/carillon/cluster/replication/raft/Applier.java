@@ -25,7 +25,7 @@ final class Applier implements StateMachine {
     private long applied;
     private long appliedWritten;
     private long newTermIndex;
-    private @Nullable Generation next;
+    private @Nullable GroupConfiguration next;
     private boolean stopped;
     private long awaited = Long.MAX_VALUE;
     private Runnable whenThere = () -> {};
@@ -41,7 +41,7 @@ final class Applier implements StateMachine {
             HeapBound heap,
             Voter self,
             long applied,
-            @Nullable Generation next,
+            @Nullable GroupConfiguration next,
             Consumer<RuntimeException> broken) {
         this.rows = rows;
         this.gate = gate;
@@ -77,7 +77,7 @@ final class Applier implements StateMachine {
     }
 
     /** The generation for which the group is sealed: nothing more is applied then. Or null. */
-    @Nullable Generation next() {
+    @Nullable GroupConfiguration next() {
         return next;
     }
 
@@ -86,7 +86,7 @@ final class Applier implements StateMachine {
      * generation: it begins there without. Here it helps to find out that the group is sealed, as
      * one that has only a log.
      */
-    void sealWithoutState(Generation heard) {
+    void sealWithoutState(GroupConfiguration heard) {
         next = heard;
         rows.putSealWithoutState(heard);
     }

@@ -12,11 +12,11 @@ import java.util.function.LongConsumer;
  * shard's loop.
  */
 final class Comparison {
-    private final Generation generation;
+    private final GroupConfiguration generation;
     private final GroupNode node;
     private final Outbox outbox;
     private final Listener listener;
-    private final Map<Seat, Long> digests = new HashMap<>();
+    private final Map<GroupMember, Long> digests = new HashMap<>();
 
     /** The entry that the digests belong to. */
     private long index;
@@ -37,7 +37,7 @@ final class Comparison {
         void differs(long index);
     }
 
-    Comparison(Generation generation, GroupNode node, Outbox outbox, Listener listener) {
+    Comparison(GroupConfiguration generation, GroupNode node, Outbox outbox, Listener listener) {
         this.generation = generation;
         this.node = node;
         this.outbox = outbox;
@@ -61,7 +61,7 @@ final class Comparison {
     }
 
     /** Another replica has its digest. */
-    void take(Seat sender, Message.Digest digest) {
+    void take(GroupMember sender, Message.Digest digest) {
         put(sender, digest.index(), digest.digest());
     }
 
@@ -74,7 +74,7 @@ final class Comparison {
                 });
     }
 
-    private void put(Seat seat, long at, long digest) {
+    private void put(GroupMember member, long at, long digest) {
         if (at < index) {
             return;
         }
@@ -83,7 +83,7 @@ final class Comparison {
             digests.clear();
         }
         // While no entry comes, the next comparison is at the same one, and replaces the digests.
-        boolean isNews = digests.put(seat, digest) == null || seat.equals(node.self());
+        boolean isNews = digests.put(member, digest) == null || member.equals(node.self());
         Long own = digests.get(node.self());
         if (own != null) {
             judge(own, isNews);
@@ -113,7 +113,7 @@ final class Comparison {
     private void tellOthers(Message message) {
         for (int seat = 0; seat < generation.voters().size(); seat++) {
             if (seat != node.self().number()) {
-                outbox.addAlone(new Seat(seat), message);
+                outbox.addAlone(new GroupMember(seat), message);
             }
         }
     }

@@ -89,7 +89,7 @@ final class Entries {
         return switch (kind) {
             case NEW_TERM -> Operation.NewTerm.INSTANCE;
             case RECORDS -> Operation.Records.received(payload);
-            case SEAL -> new Operation.Seal(Generation.read(payload));
+            case SEAL -> new Operation.Seal(GroupConfiguration.read(payload));
             default ->
                     throw new IllegalArgumentException(
                             "an entry of kind "

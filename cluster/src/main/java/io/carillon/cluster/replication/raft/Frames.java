@@ -13,7 +13,7 @@ import java.util.List;
 final class Frames {
     static final int VERSION = 1;
 
-    /** The kind of these frames; for others see {@link Word}. */
+    /** The kind of these frames; for others see {@link GenerationMessage}. */
     static final int MESSAGES = 0;
 
     private final int tag;
@@ -22,9 +22,9 @@ final class Frames {
     private final MessageReader reader;
 
     /** A frame that was read. */
-    record Frame(Seat sender, List<Message> messages) {}
+    record Frame(GroupMember sender, List<Message> messages) {}
 
-    Frames(Generation generation, MessageWriter writer, MessageReader reader) {
+    Frames(GroupConfiguration generation, MessageWriter writer, MessageReader reader) {
         this.tag = generation.tag();
         this.seats = generation.voters().size();
         this.writer = writer;
@@ -65,7 +65,7 @@ final class Frames {
             if (seat < 0 || seat >= seats) {
                 throw new IllegalArgumentException("a frame from seat " + seat + " of " + seats);
             }
-            Seat sender = new Seat(seat);
+            GroupMember sender = new GroupMember(seat);
             List<Message> messages = new ArrayList<>();
             while (in.hasRemaining()) {
                 int length = checkedLength(in);

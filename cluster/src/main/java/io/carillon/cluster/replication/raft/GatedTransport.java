@@ -60,7 +60,7 @@ final class GatedTransport implements Transport {
 
     @Override
     public void send(RaftEndpoint target, RaftMessage message) {
-        Seat to = (Seat) target;
+        GroupMember to = (GroupMember) target;
         boolean stands = message instanceof PreVoteRequest || message instanceof VoteRequest;
         boolean isEmpty = !mayBeginEmpty && lastLogIndex.getAsLong() == 0;
         if (stands && (isEmpty || isInstalling.getAsBoolean())) {

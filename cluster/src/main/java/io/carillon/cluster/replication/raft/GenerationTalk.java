@@ -19,7 +19,7 @@ final class GenerationTalk {
     private final Loop loop;
     private final ReplicaParts.Shared shared;
     private long askedAtMillis;
-    private @Nullable Generation refused;
+    private @Nullable GroupConfiguration refused;
 
     GenerationTalk(ShardId shard, Loop loop, ReplicaParts.Shared shared) {
         this.shard = shard;
@@ -33,13 +33,13 @@ final class GenerationTalk {
         long now = shared.host().clock().millis();
         if (now - askedAtMillis >= shared.settings().timing().heartbeatMillis()) {
             askedAtMillis = now;
-            send(other, generation, new Word.Ask());
+            send(other, generation, new GenerationMessage.Ask());
         }
     }
 
     /** Says which generation has the shard. */
-    void tell(NodeId other, Generation generation, boolean inForce) {
-        send(other, generation.number(), new Word.Notice(generation, inForce));
+    void tell(NodeId other, GroupConfiguration generation, boolean inForce) {
+        send(other, generation.number(), new GenerationMessage.Notice(generation, inForce));
     }
 
     /**
@@ -48,7 +48,7 @@ final class GenerationTalk {
      *
      * @param status what it has
      */
-    void leftOut(Generation recovered, String status) {
+    void leftOut(GroupConfiguration recovered, String status) {
         if (recovered.equals(refused)) {
             return;
         }
@@ -63,8 +63,8 @@ final class GenerationTalk {
                 status);
     }
 
-    private void send(NodeId to, long generation, Word word) {
-        shared.departures().send(to, shard, generation, word.toFrame());
+    private void send(NodeId to, long generation, GenerationMessage message) {
+        shared.departures().send(to, shard, generation, message.toFrame());
         shared.departures().soon(loop);
     }
 }

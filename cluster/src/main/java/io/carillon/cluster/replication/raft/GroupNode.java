@@ -140,7 +140,7 @@ final class GroupNode {
      *
      * @param told those who know; gets whoever is told now
      */
-    void tellCommitted(Set<Seat> told) {
+    void tellCommitted(Set<GroupMember> told) {
         LeaderState leader = state().leaderState();
         if (leader == null) {
             return;
@@ -148,7 +148,7 @@ final class GroupNode {
         leader.getFollowerStates()
                 .forEach(
                         (seat, follower) -> {
-                            if (!follower.isRequestBackoffSet() && told.add((Seat) seat)) {
+                            if (!follower.isRequestBackoffSet() && told.add((GroupMember) seat)) {
                                 executor.heartbeat(
                                         () ->
                                                 executor.inline(
@@ -191,7 +191,7 @@ final class GroupNode {
     }
 
     /** Completes when another leads, or exceptionally if that did not come to be. */
-    CompletableFuture<?> transferTo(Seat target) {
+    CompletableFuture<?> transferTo(GroupMember target) {
         CompletableFuture<?>[] result = new CompletableFuture<?>[1];
         executor.inline(() -> result[0] = node.transferLeadership(target));
         CompletableFuture<?> transfer = result[0];
@@ -215,43 +215,43 @@ final class GroupNode {
     }
 
     /** The followers that answer and lack few entries or none; empty if this node does not lead. */
-    Set<Seat> inSync() {
+    Set<GroupMember> inSync() {
         LeaderState leader = state().leaderState();
         if (leader == null) {
             return Set.of();
         }
         long now = node.getClock().millis();
-        Set<Seat> inSync = new HashSet<>();
+        Set<GroupMember> inSync = new HashSet<>();
         leader.getFollowerStates()
                 .forEach(
                         (seat, follower) -> {
                             if (follower.matchIndex() > 0
                                     && commitIndex() - follower.matchIndex() <= LAG_ENTRIES_MAX
                                     && now - follower.responseTimestamp() < silenceMillisMax) {
-                                inSync.add((Seat) seat);
+                                inSync.add((GroupMember) seat);
                             }
                         });
         return inSync;
     }
 
     /** A follower has no state: it is not in sync, whatever it acknowledged before. */
-    void lacksState(Seat seat) {
+    void lacksState(GroupMember member) {
         LeaderState leader = state().leaderState();
         if (leader != null) {
-            leader.getFollowerState(seat).matchIndex(0);
+            leader.getFollowerState(member).matchIndex(0);
         }
     }
 
     /** The followers that have the leader's whole log; empty if this node does not lead. */
-    Set<Seat> complete() {
+    Set<GroupMember> complete() {
         LeaderState leader = state().leaderState();
-        Set<Seat> complete = new HashSet<>();
+        Set<GroupMember> complete = new HashSet<>();
         if (leader != null) {
             leader.getFollowerStates()
                     .forEach(
                             (seat, follower) -> {
                                 if (follower.matchIndex() == lastIndex()) {
-                                    complete.add((Seat) seat);
+                                    complete.add((GroupMember) seat);
                                 }
                             });
         }
@@ -320,8 +320,8 @@ final class GroupNode {
     }
 
     /** This node's own seat. */
-    Seat self() {
-        return (Seat) node.getLocalEndpoint();
+    GroupMember self() {
+        return (GroupMember) node.getLocalEndpoint();
     }
 
     boolean leads() {
@@ -342,8 +342,8 @@ final class GroupNode {
     }
 
     /** Who leads in this term, as far as is known. */
-    @Nullable Seat leader() {
-        return (Seat) state().leader();
+    @Nullable GroupMember leader() {
+        return (GroupMember) state().leader();
     }
 
     long commitIndex() {

@@ -33,10 +33,10 @@ final class GroupRows implements RaftStore, Entries.PayloadSource {
     private final Store store;
     private final GroupKeys keys;
     private final Supplier<Batch> batch;
-    private final Generation generation;
+    private final GroupConfiguration generation;
     private long entryBytes;
 
-    GroupRows(Store store, GroupKeys keys, Supplier<Batch> batch, Generation generation) {
+    GroupRows(Store store, GroupKeys keys, Supplier<Batch> batch, GroupConfiguration generation) {
         this.store = store;
         this.keys = keys;
         this.batch = batch;
@@ -68,7 +68,7 @@ final class GroupRows implements RaftStore, Entries.PayloadSource {
      *
      * @param joins whether this replica goes on in the next generation
      */
-    void putSeal(Generation next, boolean joins) {
+    void putSeal(GroupConfiguration next, boolean joins) {
         batch.get().put(SPACE, keys.seal(), next.toBytes());
         if (joins) {
             putBegun(batch.get(), keys.group().shard(), next);
@@ -76,14 +76,14 @@ final class GroupRows implements RaftStore, Entries.PayloadSource {
     }
 
     /** As {@link #putSeal}, but the replica begins the next generation empty. */
-    void putSealWithoutState(Generation next) {
+    void putSealWithoutState(GroupConfiguration next) {
         GroupKeys nextKeys = new GroupKeys(new GroupId(keys.group().shard(), next.number()));
         batch.get().put(SPACE, keys.seal(), next.toBytes());
         batch.get().put(SPACE, nextKeys.generation(), next.toBytes());
     }
 
     /** A generation begins from the state as it is. */
-    static void putBegun(Batch batch, ShardId shard, Generation generation) {
+    static void putBegun(Batch batch, ShardId shard, GroupConfiguration generation) {
         GroupKeys keys = new GroupKeys(new GroupId(shard, generation.number()));
         batch.put(SPACE, keys.generation(), generation.toBytes());
         batch.put(SPACE, keys.term(), termBytes(FIRST_TERM, -1));
@@ -124,7 +124,7 @@ final class GroupRows implements RaftStore, Entries.PayloadSource {
     }
 
     /** This node has no replica of the shard any more, in favour of that generation's. */
-    static void putGivenUp(Batch batch, ShardId shard, Generation generation) {
+    static void putGivenUp(Batch batch, ShardId shard, GroupConfiguration generation) {
         GroupKeys keys = new GroupKeys(new GroupId(shard, generation.number()));
         batch.deleteRange(
                 SPACE, GroupKeys.shard(shard), GroupKeys.group(shard, generation.number()));
@@ -136,7 +136,7 @@ final class GroupRows implements RaftStore, Entries.PayloadSource {
      *
      * @throws io.carillon.storage.StorageException if it can't be written
      */
-    static void giveUp(Store store, ShardId shard, Generation heir, List<KeyRange> state) {
+    static void giveUp(Store store, ShardId shard, GroupConfiguration heir, List<KeyRange> state) {
         try (Batch batch = store.newBatch()) {
             putGivenUp(batch, shard, heir);
             for (KeyRange range : state) {
@@ -176,7 +176,7 @@ final class GroupRows implements RaftStore, Entries.PayloadSource {
 
     @Override
     public void persistAndFlushTerm(RaftTermPersistentState state) {
-        int vote = state.getVotedFor() instanceof Seat seat ? seat.number() : -1;
+        int vote = state.getVotedFor() instanceof GroupMember member ? member.number() : -1;
         batch.get().put(SPACE, keys.term(), termBytes(state.getTerm(), vote));
     }
 

@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class Handover {
     private final GroupId group;
-    private final Generation generation;
+    private final GroupConfiguration generation;
     private final GroupNode node;
     private final Appender<?> appender;
     private final InstantSource clock;
     private final long millisMax;
     private @Nullable CompletableFuture<Void> result;
-    private @Nullable Seat target;
+    private @Nullable GroupMember target;
     private @Nullable CompletableFuture<?> election;
     private long deadlineMillis;
 
     Handover(
             GroupId group,
-            Generation generation,
+            GroupConfiguration generation,
             GroupNode node,
             Appender<?> appender,
             InstantSource clock,
@@ -42,21 +42,21 @@ final class Handover {
     }
 
     void begin(NodeId to, CompletableFuture<Void> done) {
-        Seat seat = seatOf(to);
+        GroupMember member = seatOf(to);
         if (appender.epoch() == null || !node.leads()) {
             done.completeExceptionally(
                     new IllegalStateException(group + " is not led by this node"));
         } else if (result != null) {
             done.completeExceptionally(
                     new IllegalStateException(group + " is being handed over already"));
-        } else if (seat == null) {
+        } else if (member == null) {
             done.completeExceptionally(
                     new IllegalArgumentException(to + " has no replica of " + group));
-        } else if (generation.voters().get(seat.number()).node().equals(self())) {
+        } else if (generation.voters().get(member.number()).node().equals(self())) {
             done.complete(null);
         } else {
             result = done;
-            target = seat;
+            target = member;
             deadlineMillis = clock.millis() + millisMax;
             appender.pause(group + " is being handed over; try again");
         }
@@ -65,7 +65,7 @@ final class Handover {
     /** At the end of each turn, and now and then. */
     void advance() {
         CompletableFuture<Void> waiting = result;
-        Seat to = target;
+        GroupMember to = target;
         if (waiting == null || to == null) {
             return;
         }
@@ -111,10 +111,10 @@ final class Handover {
         return generation.voters().get(node.self().number()).node();
     }
 
-    private @Nullable Seat seatOf(NodeId to) {
+    private @Nullable GroupMember seatOf(NodeId to) {
         for (int seat = 0; seat < generation.voters().size(); seat++) {
             if (generation.voters().get(seat).node().equals(to)) {
-                return new Seat(seat);
+                return new GroupMember(seat);
             }
         }
         return null;

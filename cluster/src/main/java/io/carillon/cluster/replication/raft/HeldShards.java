@@ -25,16 +25,16 @@ final class HeldShards<R> {
     private final Voter self;
     private final ReplicaParts.Shared shared;
     private final LeaderListener listener;
-    private final Outsider outsider;
-    private final Map<ShardId, Succession<R>> open = new ConcurrentHashMap<>();
+    private final GenerationRegistry registry;
+    private final Map<ShardId, Reconfiguration<R>> open = new ConcurrentHashMap<>();
     private final LongAdder droppedFrames = new LongAdder();
 
     HeldShards(Voter self, ReplicaParts.Shared shared, LeaderListener listener) {
         this.self = self;
         this.shared = shared;
         this.listener = listener;
-        this.outsider =
-                new Outsider(
+        this.registry =
+                new GenerationRegistry(
                         self,
                         shared.host(),
                         listener,
@@ -42,14 +42,16 @@ final class HeldShards<R> {
     }
 
     /** That generation has the shard, unless the store knows another. */
-    void place(ShardId shard, Generation generation) {
-        outsider.learn(shard, generation);
+    void place(ShardId shard, GroupConfiguration generation) {
+        registry.learn(shard, generation);
     }
 
     /** The newest generation that is known; null if none is. May read the store. */
-    @Nullable Generation generation(ShardId shard) {
-        Succession<R> succession = open.get(shard);
-        return succession == null ? outsider.generation(shard) : succession.current().generation();
+    @Nullable GroupConfiguration generation(ShardId shard) {
+        Reconfiguration<R> reconfiguration = open.get(shard);
+        return reconfiguration == null
+                ? registry.generation(shard)
+                : reconfiguration.current().generation();
     }
 
     /**
@@ -63,7 +65,7 @@ final class HeldShards<R> {
         if (stored != null && !stored.generation().names(self)) {
             stored = null; // all that is left of it is that it was given up
         }
-        Generation generation = stored == null ? generation(shard) : stored.generation();
+        GroupConfiguration generation = stored == null ? generation(shard) : stored.generation();
         if (generation == null) {
             throw new IllegalStateException("nobody said who has replicas of " + shard);
         }
@@ -79,8 +81,8 @@ final class HeldShards<R> {
         if (machine.ranges().isEmpty()) {
             throw new IllegalStateException(shard + " doesn't say where its state is");
         }
-        Succession<R> succession =
-                new Succession<>(
+        Reconfiguration<R> reconfiguration =
+                new Reconfiguration<>(
                         shard,
                         self,
                         loop,
@@ -90,60 +92,60 @@ final class HeldShards<R> {
                         generation,
                         stored,
                         heir -> givenUp(shard, heir));
-        if (open.putIfAbsent(shard, succession) != null) {
+        if (open.putIfAbsent(shard, reconfiguration) != null) {
             throw new IllegalStateException(shard + " is open already");
         }
         String failure = shared.disk().failure();
         if (failure != null) {
-            succession.stop(failure);
+            reconfiguration.stop(failure);
         } else {
-            succession.start();
-            outsider.early(shard, generation).forEach(succession.current()::received);
+            reconfiguration.start();
+            registry.early(shard, generation).forEach(reconfiguration.current()::received);
         }
     }
 
-    private void givenUp(ShardId shard, Generation heir) {
+    private void givenUp(ShardId shard, GroupConfiguration heir) {
         open.remove(shard);
-        outsider.learn(shard, heir);
+        registry.learn(shard, heir);
         listener.unseated(shard, heir);
     }
 
     /** The shard, if it is open. */
-    @Nullable Succession<R> find(ShardId shard) {
+    @Nullable Reconfiguration<R> find(ShardId shard) {
         return open.get(shard);
     }
 
     /** The shard, on its loop; it has to be open. */
-    Succession<R> get(ShardId shard) {
-        Succession<R> succession = open.get(shard);
-        if (succession == null) {
+    Reconfiguration<R> get(ShardId shard) {
+        Reconfiguration<R> reconfiguration = open.get(shard);
+        if (reconfiguration == null) {
             throw new IllegalStateException(shard + " is not open");
         }
-        succession.loop().assertInside();
-        return succession;
+        reconfiguration.loop().assertInside();
+        return reconfiguration;
     }
 
     /** All replicas that have the state of an open shard. */
     Collection<ShardReplica<R>> replicas() {
-        return open.values().stream().map(Succession::current).toList();
+        return open.values().stream().map(Reconfiguration::current).toList();
     }
 
     /** Runs the task on the shard's loop; the result fails if there is none. */
     CompletableFuture<Void> on(
-            ShardId shard, BiConsumer<Succession<R>, CompletableFuture<Void>> task) {
+            ShardId shard, BiConsumer<Reconfiguration<R>, CompletableFuture<Void>> task) {
         CompletableFuture<Void> result = new CompletableFuture<>();
-        Succession<R> succession = open.get(shard);
-        if (succession == null) {
+        Reconfiguration<R> reconfiguration = open.get(shard);
+        if (reconfiguration == null) {
             result.completeExceptionally(
                     new IllegalStateException("this node has no replica of " + shard));
-        } else if (!succession.loop().offer(() -> task.accept(succession, result))) {
+        } else if (!reconfiguration.loop().offer(() -> task.accept(reconfiguration, result))) {
             result.completeExceptionally(new IllegalStateException("the node is stopping"));
         }
         return result;
     }
 
     /** Runs the task for each shard on its loop; completes when all have, or one has failed. */
-    CompletableFuture<Void> onEach(Consumer<Succession<R>> task) {
+    CompletableFuture<Void> onEach(Consumer<Reconfiguration<R>> task) {
         return CompletableFuture.allOf(
                 open.values().stream()
                         .map(each -> onLoop(each, task))
@@ -151,19 +153,19 @@ final class HeldShards<R> {
     }
 
     private static <R> CompletableFuture<Void> onLoop(
-            Succession<R> succession, Consumer<Succession<R>> task) {
+            Reconfiguration<R> reconfiguration, Consumer<Reconfiguration<R>> task) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Runnable onLoop =
                 () -> {
                     try {
-                        task.accept(succession);
+                        task.accept(reconfiguration);
                         done.complete(null);
                     } catch (RuntimeException e) {
                         done.completeExceptionally(e);
                         throw e; // the loop logs and counts it
                     }
                 };
-        if (!succession.loop().offer(onLoop)) {
+        if (!reconfiguration.loop().offer(onLoop)) {
             done.complete(null);
         }
         return done;
@@ -171,29 +173,32 @@ final class HeldShards<R> {
 
     /** A frame of another node: to the shard, or to whoever knows why it is not here. */
     void received(NodeId from, ShardId shard, long generation, byte[] frame) {
-        Succession<R> succession = open.get(shard);
-        if (succession == null) {
+        Reconfiguration<R> reconfiguration = open.get(shard);
+        if (reconfiguration == null) {
             droppedFrames.increment();
-            outsider.received(from, shard, generation, frame);
-        } else if (succession.loop().pending() > LOOP_TASKS_MAX
-                || !succession.loop().offer(() -> succession.received(from, generation, frame))) {
+            registry.received(from, shard, generation, frame);
+        } else if (reconfiguration.loop().pending() > LOOP_TASKS_MAX
+                || !reconfiguration
+                        .loop()
+                        .offer(() -> reconfiguration.received(from, generation, frame))) {
             droppedFrames.increment();
         }
     }
 
     /** Has a replica of an earlier generation ask the shard's leader. */
     void ask(ShardId shard, NodeId leader, long generation) {
-        Succession<R> succession = open.get(shard);
-        if (succession != null && succession.current().generation().number() < generation) {
-            succession.loop().offer(() -> succession.ask(leader, generation));
+        Reconfiguration<R> reconfiguration = open.get(shard);
+        if (reconfiguration != null
+                && reconfiguration.current().generation().number() < generation) {
+            reconfiguration.loop().offer(() -> reconfiguration.ask(leader, generation));
         }
     }
 
     /** A frame of the shard is larger than what another node takes. */
     void tooLarge(ShardId shard) {
-        Succession<R> succession = open.get(shard);
-        if (succession != null) {
-            succession.loop().offer(() -> succession.current().tooLarge());
+        Reconfiguration<R> reconfiguration = open.get(shard);
+        if (reconfiguration != null) {
+            reconfiguration.loop().offer(() -> reconfiguration.current().tooLarge());
         }
     }
 

@@ -26,7 +26,7 @@ final class Intake {
     private final WriteGate gate;
     private final Outbox outbox;
     private final Messages messages;
-    private final Seat self;
+    private final GroupMember self;
     private final SnapshotInstall install;
     private final IntConsumer isVoid;
 
@@ -40,7 +40,7 @@ final class Intake {
             WriteGate gate,
             Outbox outbox,
             Messages messages,
-            Seat self,
+            GroupMember self,
             SnapshotInstall install,
             IntConsumer isVoid) {
         this.node = node;
@@ -87,7 +87,7 @@ final class Intake {
             node.handle(request); // which refuses it
         } else if (install.isOpen()) {
             node.handle(heartbeat(request, ticketOf(request)));
-            install.want((Seat) request.getSender());
+            install.want((GroupMember) request.getSender());
         } else if (isOfAnotherHistory(request)) {
             isVoid.accept(request.getTerm());
         } else {
@@ -178,7 +178,7 @@ final class Intake {
         if (offer.getTerm() < node.term()) {
             return;
         }
-        Seat leader = (Seat) offer.getSender();
+        GroupMember leader = (GroupMember) offer.getSender();
         long index = offer.getSnapshotIndex();
         if (!install.isOpen() && isForeign(index, offer.getSnapshotTerm())) {
             isVoid.accept(offer.getTerm());
@@ -194,7 +194,7 @@ final class Intake {
 
     /** What is left of a request that can't be taken: the leader lives. */
     private RaftMessage heartbeat(RaftMessage request, Ticket ticket) {
-        return messages.heartbeat((Seat) request.getSender(), request.getTerm(), ticket);
+        return messages.heartbeat((GroupMember) request.getSender(), request.getTerm(), ticket);
     }
 
     private static Ticket ticketOf(AppendEntriesRequest request) {
@@ -204,7 +204,7 @@ final class Intake {
     private void answerHas(RaftMessage request, long index) {
         if (request.getTerm() == node.term()) {
             RaftMessage answer = messages.appended(self, request.getTerm(), index, Ticket.NONE);
-            Seat leader = (Seat) request.getSender();
+            GroupMember leader = (GroupMember) request.getSender();
             gate.whenDurable(() -> outbox.add(leader, new Message.Raft(answer, 0)));
         }
     }
@@ -229,7 +229,7 @@ final class Intake {
         }
         follower.nextIndex(next);
         return messages.refused(
-                (Seat) refusal.getSender(),
+                (GroupMember) refusal.getSender(),
                 refusal.getTerm(),
                 next,
                 new Ticket(

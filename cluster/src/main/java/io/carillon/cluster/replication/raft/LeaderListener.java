@@ -34,7 +34,7 @@ public interface LeaderListener {
      * A generation names this node, which has no replica of the shard: it is to be opened, to be
      * filled by the others. Called once for a generation. Any thread.
      */
-    void seated(ShardId shard, Generation generation);
+    void seated(ShardId shard, GroupConfiguration generation);
 
     /**
      * This node has no replica of the shard any more, and what it had is gone; its machine was told
@@ -42,5 +42,5 @@ public interface LeaderListener {
      *
      * @param generation that has the shard now
      */
-    void unseated(ShardId shard, Generation generation);
+    void unseated(ShardId shard, GroupConfiguration generation);
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells the listener who leads a group, each time that changes. On the shard's loop. */
 final class LeaderNews {
     private final GroupId group;
-    private final Generation generation;
+    private final GroupConfiguration generation;
     private final GroupNode node;
     private final LeaderListener listener;
     private @Nullable Told told;
@@ -17,7 +17,8 @@ final class LeaderNews {
     /** What was told last. */
     private record Told(Epoch epoch, boolean leads, @Nullable NodeId leader, Set<NodeId> inSync) {}
 
-    LeaderNews(GroupId group, Generation generation, GroupNode node, LeaderListener listener) {
+    LeaderNews(
+            GroupId group, GroupConfiguration generation, GroupNode node, LeaderListener listener) {
         this.group = group;
         this.generation = generation;
         this.node = node;
@@ -37,12 +38,12 @@ final class LeaderNews {
             }
             return;
         }
-        Seat seat = node.leads() ? null : node.leader(); // its machine does not lead yet
+        GroupMember member = node.leads() ? null : node.leader(); // its machine does not lead yet
         tell(
                 new Told(
                         new Epoch(group.generation(), node.term()),
                         false,
-                        seat == null ? null : nodeOf(seat),
+                        member == null ? null : nodeOf(member),
                         Set.of()));
     }
 
@@ -55,7 +56,7 @@ final class LeaderNews {
 
     private Told leads(Epoch epoch) {
         Set<NodeId> inSync = new HashSet<>();
-        node.inSync().forEach(seat -> inSync.add(nodeOf(seat)));
+        node.inSync().forEach(member -> inSync.add(nodeOf(member)));
         return new Told(epoch, true, nodeOf(node.self()), inSync);
     }
 
@@ -71,7 +72,7 @@ final class LeaderNews {
         }
     }
 
-    private NodeId nodeOf(Seat seat) {
-        return generation.voters().get(seat.number()).node();
+    private NodeId nodeOf(GroupMember member) {
+        return generation.voters().get(member.number()).node();
     }
 }

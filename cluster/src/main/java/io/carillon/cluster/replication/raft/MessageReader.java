@@ -22,7 +22,7 @@ final class MessageReader {
      * @throws IllegalArgumentException if it holds none
      * @throws java.nio.BufferUnderflowException if it ends too early
      */
-    Message read(Seat sender, ByteBuffer in) {
+    Message read(GroupMember sender, ByteBuffer in) {
         int kind = in.get();
         int term = in.getInt();
         return switch (kind) {
@@ -39,7 +39,7 @@ final class MessageReader {
         };
     }
 
-    private RaftMessage readRaft(int kind, int term, Seat sender, ByteBuffer in) {
+    private RaftMessage readRaft(int kind, int term, GroupMember sender, ByteBuffer in) {
         return switch (kind) {
             case MessageWriter.APPEND -> readAppend(term, sender, in);
             case MessageWriter.APPENDED ->
@@ -55,7 +55,7 @@ final class MessageReader {
         };
     }
 
-    private RaftMessage readAppend(int term, Seat sender, ByteBuffer in) {
+    private RaftMessage readAppend(int term, GroupMember sender, ByteBuffer in) {
         Place previous = place(in);
         long commitIndex = in.getLong();
         Ticket ticket = ticket(in);

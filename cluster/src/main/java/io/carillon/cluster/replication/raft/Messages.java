@@ -40,7 +40,7 @@ final class Messages {
     }
 
     AppendEntriesRequest append(
-            Seat sender,
+            GroupMember sender,
             int term,
             Place previous,
             long commitIndex,
@@ -62,7 +62,7 @@ final class Messages {
     /** The same request with other entries, behind another place. */
     AppendEntriesRequest append(AppendEntriesRequest like, Place previous, List<LogEntry> entries) {
         return append(
-                (Seat) like.getSender(),
+                (GroupMember) like.getSender(),
                 like.getTerm(),
                 previous,
                 like.getCommitIndex(),
@@ -71,11 +71,11 @@ final class Messages {
     }
 
     /** A leader's sign of life, which any log agrees with. */
-    AppendEntriesRequest heartbeat(Seat sender, int term, Ticket ticket) {
+    AppendEntriesRequest heartbeat(GroupMember sender, int term, Ticket ticket) {
         return append(sender, term, Place.START, 0, ticket, List.of());
     }
 
-    RaftMessage appended(Seat sender, int term, long lastLogIndex, Ticket ticket) {
+    RaftMessage appended(GroupMember sender, int term, long lastLogIndex, Ticket ticket) {
         return MODEL.createAppendEntriesSuccessResponseBuilder()
                 .setGroupId(group)
                 .setSender(sender)
@@ -87,7 +87,7 @@ final class Messages {
     }
 
     AppendEntriesFailureResponse refused(
-            Seat sender, int term, long expectedNextIndex, Ticket ticket) {
+            GroupMember sender, int term, long expectedNextIndex, Ticket ticket) {
         return MODEL.createAppendEntriesFailureResponseBuilder()
                 .setGroupId(group)
                 .setSender(sender)
@@ -104,7 +104,7 @@ final class Messages {
      * @param cut the last entry of the state
      */
     InstallSnapshotRequest snapshot(
-            Seat sender, int term, Place cut, Ticket ticket, @Nullable SnapshotChunk chunk) {
+            GroupMember sender, int term, Place cut, Ticket ticket, @Nullable SnapshotChunk chunk) {
         return MODEL.createInstallSnapshotRequestBuilder()
                 .setGroupId(group)
                 .setSender(sender)
@@ -137,7 +137,7 @@ final class Messages {
         return members;
     }
 
-    PreVoteRequest preVote(Seat sender, int term, Place last) {
+    PreVoteRequest preVote(GroupMember sender, int term, Place last) {
         return MODEL.createPreVoteRequestBuilder()
                 .setGroupId(group)
                 .setSender(sender)
@@ -147,7 +147,7 @@ final class Messages {
                 .build();
     }
 
-    PreVoteResponse preVoted(Seat sender, int term, boolean granted) {
+    PreVoteResponse preVoted(GroupMember sender, int term, boolean granted) {
         return MODEL.createPreVoteResponseBuilder()
                 .setGroupId(group)
                 .setSender(sender)
@@ -156,7 +156,7 @@ final class Messages {
                 .build();
     }
 
-    VoteRequest vote(Seat sender, int term, Place last, boolean sticky) {
+    VoteRequest vote(GroupMember sender, int term, Place last, boolean sticky) {
         return MODEL.createVoteRequestBuilder()
                 .setGroupId(group)
                 .setSender(sender)
@@ -167,7 +167,7 @@ final class Messages {
                 .build();
     }
 
-    VoteResponse voted(Seat sender, int term, boolean granted) {
+    VoteResponse voted(GroupMember sender, int term, boolean granted) {
         return MODEL.createVoteResponseBuilder()
                 .setGroupId(group)
                 .setSender(sender)
@@ -176,7 +176,7 @@ final class Messages {
                 .build();
     }
 
-    TriggerLeaderElectionRequest electNow(Seat sender, int term, Place last) {
+    TriggerLeaderElectionRequest electNow(GroupMember sender, int term, Place last) {
         return MODEL.createTriggerLeaderElectionRequestBuilder()
                 .setGroupId(group)
                 .setSender(sender)

@@ -17,7 +17,7 @@ final class MilestoneWatch {
     private final WriteGate gate;
 
     /** Who knows that the group is sealed, of those that this node leads. */
-    private final Set<Seat> told = new HashSet<>();
+    private final Set<GroupMember> told = new HashSet<>();
 
     private boolean isSealed;
     private boolean isInForce;
@@ -39,7 +39,7 @@ final class MilestoneWatch {
 
     /** All of the turn is written. */
     void turnEnded() {
-        Generation next = applier.next();
+        GroupConfiguration next = applier.next();
         if (next != null && !isSealed) {
             isSealed = true;
             LOG.info(

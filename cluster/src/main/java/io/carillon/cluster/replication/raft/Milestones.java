@@ -6,7 +6,7 @@ import io.carillon.cluster.NodeId;
 interface Milestones {
 
     /** No record of it will be applied any more, and that is on the disk. */
-    void sealed(Generation next);
+    void sealed(GroupConfiguration next);
 
     /** Something was committed in it, so that nobody needs the generations before. */
     void inForce();

@@ -13,7 +13,7 @@ sealed interface Operation {
     /**
      * The last entry that counts: the state as it is now is what the next generation begins with.
      */
-    record Seal(Generation next) implements Operation {}
+    record Seal(GroupConfiguration next) implements Operation {}
 
     /**
      * What the records of a turn change: a handle, whose bytes may be on the disk only. On the

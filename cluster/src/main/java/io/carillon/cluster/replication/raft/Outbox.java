@@ -11,7 +11,7 @@ final class Outbox {
     private static final int FRAME_BYTES = 256;
 
     private final GroupId group;
-    private final Generation generation;
+    private final GroupConfiguration generation;
     private final int ownSeat;
     private final Loop loop;
     private final Departures departures;
@@ -21,7 +21,7 @@ final class Outbox {
 
     Outbox(
             GroupId group,
-            Generation generation,
+            GroupConfiguration generation,
             int ownSeat,
             Loop loop,
             Departures departures,
@@ -35,13 +35,13 @@ final class Outbox {
         this.open = new @Nullable FieldWriter[generation.voters().size()];
     }
 
-    void add(Seat to, Message message) {
+    void add(GroupMember to, Message message) {
         urgent = true;
         addLazily(to, message);
     }
 
     /** Adds what may wait for something urgent, or for the next heartbeat. */
-    void addLazily(Seat to, Message message) {
+    void addLazily(GroupMember to, Message message) {
         FieldWriter frame = open[to.number()];
         if (frame == null) {
             frame = frames.begin(ownSeat, FRAME_BYTES);
@@ -54,7 +54,7 @@ final class Outbox {
      * Sends a message in a frame of its own: where an older release does not know it, nothing else
      * is lost.
      */
-    void addAlone(Seat to, Message message) {
+    void addAlone(GroupMember to, Message message) {
         FieldWriter frame = frames.begin(ownSeat, FRAME_BYTES);
         frames.add(frame, message);
         send(to.number(), frame.toBytes());
@@ -62,8 +62,8 @@ final class Outbox {
     }
 
     /** Asks the other which generation has the shard. */
-    void ask(Seat other) {
-        send(other.number(), new Word.Ask().toFrame());
+    void ask(GroupMember other) {
+        send(other.number(), new GenerationMessage.Ask().toFrame());
         departures.soon(loop);
     }
 

@@ -150,7 +150,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * Says who has replicas of a shard at first: what the cluster was founded with. What the store
      * knows is not changed by it. Any thread, before {@link #open}.
      */
-    public void place(ShardId shard, Generation generation) {
+    public void place(ShardId shard, GroupConfiguration generation) {
         held.place(shard, generation);
     }
 
@@ -158,7 +158,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * The newest generation of a shard that this node knew of when the shard was placed, or later,
      * while it was not open; null if none. Any thread; may read the store.
      */
-    public @Nullable Generation generation(ShardId shard) {
+    public @Nullable GroupConfiguration generation(ShardId shard) {
         return held.generation(shard);
     }
 
@@ -167,7 +167,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * shard has to be opened. Any thread; may read the store.
      */
     public boolean holds(ShardId shard) {
-        Generation generation = generation(shard);
+        GroupConfiguration generation = generation(shard);
         return generation != null && generation.names(self);
     }
 
@@ -184,17 +184,17 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
 
     @Override
     public void append(ShardId shard, Epoch fence, R record) throws AppendRefused {
-        Succession<R> succession = held.find(shard);
-        if (succession == null) {
+        Reconfiguration<R> reconfiguration = held.find(shard);
+        if (reconfiguration == null) {
             throw new AppendRefused(
                     AppendRefused.Reason.NOT_LEADER, "this node has no replica of " + shard);
         }
-        succession.loop().assertInside();
+        reconfiguration.loop().assertInside();
         String failure = shared.disk().failure();
         if (failure != null) {
             throw new AppendRefused(AppendRefused.Reason.STORE_FAILED, failure);
         }
-        succession.current().append(fence, record);
+        reconfiguration.current().append(fence, record);
     }
 
     /** Makes what was appended so far readable through {@link #view}; costs next to nothing. */
@@ -228,7 +228,8 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * It fails too if this node has no replica of the shard, or does not lead it. Any thread.
      */
     public CompletableFuture<Void> transfer(ShardId shard, NodeId to) {
-        return held.on(shard, (succession, done) -> succession.current().transfer(to, done));
+        return held.on(
+                shard, (reconfiguration, done) -> reconfiguration.current().transfer(to, done));
     }
 
     /**
@@ -241,10 +242,10 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * {@code next} has it, if too few of those who stay are in sync, and if this node loses the
      * leadership meanwhile: the seal may come to be then all the same. Any thread.
      *
-     * @param next see {@link Generation#next}
+     * @param next see {@link GroupConfiguration#next}
      */
-    public CompletableFuture<Void> reseat(ShardId shard, Generation next) {
-        return held.on(shard, (succession, done) -> succession.reseat(next, done));
+    public CompletableFuture<Void> reseat(ShardId shard, GroupConfiguration next) {
+        return held.on(shard, (reconfiguration, done) -> reconfiguration.reseat(next, done));
     }
 
     /**
@@ -264,7 +265,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * no state to go on from. Any thread.
      */
     public CompletableFuture<Void> recoverAlone(ShardId shard) {
-        return held.on(shard, Succession::recoverAlone);
+        return held.on(shard, Reconfiguration::recoverAlone);
     }
 
     /**
@@ -274,7 +275,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * @throws IllegalStateException if the store has no state of the shard to go on from
      * @throws io.carillon.storage.StorageException if it can't be read or written
      */
-    public static Generation recoverAlone(Store store, NodeId node, ShardId shard) {
+    public static GroupConfiguration recoverAlone(Store store, NodeId node, ShardId shard) {
         return Recovery.run(store, shard, new Voter(node, NodeRows.disk(store)));
     }
 
@@ -344,7 +345,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      */
     @Override
     public void close() {
-        CompletableFuture<Void> stopped = held.onEach(Succession::close);
+        CompletableFuture<Void> stopped = held.onEach(Reconfiguration::close);
         if (ownThreads.isEmpty()) {
             return;
         }
@@ -360,6 +361,6 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     private void failed(String reason) {
-        held.onEach(succession -> succession.stop(reason));
+        held.onEach(reconfiguration -> reconfiguration.stop(reason));
     }
 }

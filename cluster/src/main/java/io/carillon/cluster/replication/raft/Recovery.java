@@ -45,18 +45,18 @@ final class Recovery {
      * @throws IllegalStateException if there is nothing to go on from
      * @throws io.carillon.storage.StorageException if the store can't be read or written
      */
-    static Generation run(Store store, ShardId shard, Voter self) {
+    static GroupConfiguration run(Store store, ShardId shard, Voter self) {
         StoredGroup stored = StoredGroup.read(store, shard);
         String refusal = refusal(stored, shard, self);
         if (stored == null || refusal != null) {
             throw new IllegalStateException(refusal);
         }
-        Generation last = stored.generation();
+        GroupConfiguration last = stored.generation();
         try (Batch batch = store.newBatch()) {
-            Generation sealedFor = applyRest(store, shard, stored, batch);
+            GroupConfiguration sealedFor = applyRest(store, shard, stored, batch);
             long latest = sealedFor == null ? last.number() : sealedFor.number();
             long number = latest + GENERATIONS_AHEAD;
-            Generation begun = new Generation(number, List.of(self), number);
+            GroupConfiguration begun = new GroupConfiguration(number, List.of(self), number);
             batch.deleteRange(
                     GroupRows.SPACE, GroupKeys.shard(shard), GroupKeys.group(shard, number));
             GroupRows.putBegun(batch, shard, begun);
@@ -81,12 +81,12 @@ final class Recovery {
      *
      * @return the generation that the log is sealed for, or null
      */
-    static @Nullable Generation applyRest(
+    static @Nullable GroupConfiguration applyRest(
             Store store, ShardId shard, StoredGroup stored, Batch batch) {
-        Generation generation = stored.generation();
+        GroupConfiguration generation = stored.generation();
         GroupKeys keys = new GroupKeys(new GroupId(shard, generation.number()));
         GroupRows rows = new GroupRows(store, keys, () -> batch, generation);
-        Generation sealedFor = stored.next();
+        GroupConfiguration sealedFor = stored.next();
         for (LogEntry entry : stored.entries()) {
             if (entry.getIndex() > stored.applied() && sealedFor == null) {
                 sealedFor = apply(entry, rows, batch);
@@ -95,7 +95,7 @@ final class Recovery {
         return sealedFor;
     }
 
-    private static @Nullable Generation apply(LogEntry entry, GroupRows rows, Batch batch) {
+    private static @Nullable GroupConfiguration apply(LogEntry entry, GroupRows rows, Batch batch) {
         return switch ((Operation) entry.getOperation()) {
             case Operation.NewTerm newTerm -> null;
             case Operation.Seal seal -> seal.next();

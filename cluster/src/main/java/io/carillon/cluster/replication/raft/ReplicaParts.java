@@ -33,7 +33,7 @@ record ReplicaParts<R>(
         SnapshotInstall install,
         SnapshotSend send,
         Handover handover,
-        Sealing sealing,
+        ConfigurationSeal seal,
         Leadership<R> leadership,
         Upkeep upkeep,
         Consumer<LongConsumer> digest,
@@ -76,7 +76,7 @@ record ReplicaParts<R>(
     static <R> ReplicaParts<R> make(
             Shared shared,
             GroupId group,
-            Generation generation,
+            GroupConfiguration generation,
             int ownSeat,
             @Nullable StoredGroup stored,
             Loop loop,
@@ -142,7 +142,7 @@ record ReplicaParts<R>(
                         .setClock(new FastClock(clock, speed))
                         .setRandom(new Random(seed));
         if (stored == null) {
-            builder.setLocalEndpoint(new Seat(ownSeat))
+            builder.setLocalEndpoint(new GroupMember(ownSeat))
                     .setInitialGroupMembers(members.getMembers(), members.getVotingMembers());
         } else {
             rows.countStored(stored.entries());
@@ -182,7 +182,14 @@ record ReplicaParts<R>(
                         new Random(seed).nextLong());
         Intake intake =
                 new Intake(
-                        node, applier, gate, outbox, messages, new Seat(ownSeat), install, isVoid);
+                        node,
+                        applier,
+                        gate,
+                        outbox,
+                        messages,
+                        new GroupMember(ownSeat),
+                        install,
+                        isVoid);
         Handover handover =
                 new Handover(
                         group,
@@ -191,8 +198,8 @@ record ReplicaParts<R>(
                         appender,
                         clock,
                         3 * settings.timing().electionTimeoutMillis());
-        Sealing sealing =
-                new Sealing(
+        ConfigurationSeal seal =
+                new ConfigurationSeal(
                         group,
                         generation,
                         node,
@@ -213,7 +220,7 @@ record ReplicaParts<R>(
                 install,
                 send,
                 handover,
-                sealing,
+                seal,
                 new Leadership<>(
                         group,
                         machine,
@@ -236,10 +243,10 @@ record ReplicaParts<R>(
                 shared.diverged());
     }
 
-    static RaftGroupMembersView members(Generation generation) {
+    static RaftGroupMembersView members(GroupConfiguration generation) {
         List<RaftEndpoint> seats = new ArrayList<>();
         for (int seat = 0; seat < generation.voters().size(); seat++) {
-            seats.add(new Seat(seat));
+            seats.add(new GroupMember(seat));
         }
         return Messages.MODEL
                 .createRaftGroupMembersViewBuilder()
@@ -268,14 +275,14 @@ record ReplicaParts<R>(
         return new RestoredRaftState(
                 Messages.MODEL
                         .createRaftEndpointPersistentStateBuilder()
-                        .setLocalEndpoint(new Seat(ownSeat))
+                        .setLocalEndpoint(new GroupMember(ownSeat))
                         .setVoting(true)
                         .build(),
                 messages.members(),
                 Messages.MODEL
                         .createRaftTermPersistentStateBuilder()
                         .setTerm(stored.term())
-                        .setVotedFor(stored.vote() < 0 ? null : new Seat(stored.vote()))
+                        .setVotedFor(stored.vote() < 0 ? null : new GroupMember(stored.vote()))
                         .build(),
                 cut,
                 stored.entries());

@@ -17,7 +17,7 @@ final class Resends {
     private static final int BYTES_PER_MILLI = 8 << 10;
 
     private final InstantSource clock;
-    private final Map<Seat, Sent> last = new HashMap<>();
+    private final Map<GroupMember, Sent> last = new HashMap<>();
 
     private record Sent(int term, long firstIndex, long dueMillis) {}
 
@@ -26,7 +26,7 @@ final class Resends {
     }
 
     /** Whether to leave the request out; else it counts as sent. */
-    boolean isTooSoon(Seat to, AppendEntriesRequest request) {
+    boolean isTooSoon(GroupMember to, AppendEntriesRequest request) {
         List<LogEntry> entries = request.getLogEntries();
         if (entries.isEmpty()) {
             return false;

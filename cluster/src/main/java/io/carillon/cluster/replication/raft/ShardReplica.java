@@ -29,7 +29,7 @@ final class ShardReplica<R> {
                     + " only this node had is lost";
 
     private final GroupId group;
-    private final Generation generation;
+    private final GroupConfiguration generation;
     private final Loop loop;
     private final Beats beats;
     private final Milestones milestones;
@@ -41,7 +41,7 @@ final class ShardReplica<R> {
 
     ShardReplica(
             GroupId group,
-            Generation generation,
+            GroupConfiguration generation,
             Loop loop,
             Beats beats,
             Milestones milestones,
@@ -58,7 +58,7 @@ final class ShardReplica<R> {
                 new MilestoneWatch(group, milestones, parts.node(), parts.applier(), parts.gate());
     }
 
-    Generation generation() {
+    GroupConfiguration generation() {
         return generation;
     }
 
@@ -99,7 +99,7 @@ final class ShardReplica<R> {
     }
 
     void transfer(NodeId to, CompletableFuture<Void> result) {
-        if (parts.sealing().isUnderWay()) {
+        if (parts.seal().isUnderWay()) {
             result.completeExceptionally(
                     new IllegalStateException(group + " is about to get other voters"));
             return;
@@ -109,18 +109,18 @@ final class ShardReplica<R> {
     }
 
     /** Ends this generation; the result fails if that does not come to be. */
-    void seal(Generation next, CompletableFuture<Void> result) {
+    void seal(GroupConfiguration next, CompletableFuture<Void> result) {
         if (parts.handover().isUnderWay()) {
             result.completeExceptionally(
                     new IllegalStateException(group + " is being handed over"));
             return;
         }
-        parts.sealing().begin(next, result);
+        parts.seal().begin(next, result);
         touched();
     }
 
     /** Others have sealed the group, and this replica has no state to go on from. */
-    void sealWithoutState(Generation next) {
+    void sealWithoutState(GroupConfiguration next) {
         parts.applier().sealWithoutState(next);
         touched();
     }
@@ -133,8 +133,8 @@ final class ShardReplica<R> {
     /** Who leads, this node maybe, as far as is known. */
     @Nullable Voter leader() {
         GroupNode node = parts.node();
-        Seat seat = stopped ? null : node.leads() ? node.self() : node.leader();
-        return seat == null ? null : generation.voters().get(seat.number());
+        GroupMember member = stopped ? null : node.leads() ? node.self() : node.leader();
+        return member == null ? null : generation.voters().get(member.number());
     }
 
     /** Whether some replica leads, this one maybe. */
@@ -173,7 +173,7 @@ final class ShardReplica<R> {
         parts.upkeep().tooLarge();
     }
 
-    private void take(Seat sender, Message message) {
+    private void take(GroupMember sender, Message message) {
         switch (message) {
             case Message.Raft raft -> parts.intake().take(raft);
             case Message.Part part -> takePart(sender, part);
@@ -195,7 +195,7 @@ final class ShardReplica<R> {
         }
     }
 
-    private void takePart(Seat sender, Message.Part part) {
+    private void takePart(GroupMember sender, Message.Part part) {
         try {
             parts.install().take(sender, part);
         } catch (StorageException | IllegalArgumentException e) {
@@ -234,7 +234,7 @@ final class ShardReplica<R> {
         }
         parts.heap().trim();
         parts.handover().advance();
-        parts.sealing().advance();
+        parts.seal().advance();
         watch.turnEnded();
     }
 
@@ -373,7 +373,7 @@ final class ShardReplica<R> {
 
     private void tellStopped(String reason) {
         parts.handover().stop(reason);
-        parts.sealing().stop(reason);
+        parts.seal().stop(reason);
         parts.leadership().stop(reason);
     }
 

@@ -29,7 +29,7 @@ final class SnapshotInstall {
     private final Messages messages;
     private final InstantSource clock;
     private final long patienceMillis;
-    private @Nullable Seat source;
+    private @Nullable GroupMember source;
     private long transfer;
     private int nextPart;
     private long askedAtMillis;
@@ -75,7 +75,7 @@ final class SnapshotInstall {
     }
 
     /** Asks the leader for the state, unless that is under way. */
-    void want(Seat leader) {
+    void want(GroupMember leader) {
         if (!leader.equals(source)) {
             source = leader;
             begin(0);
@@ -85,7 +85,7 @@ final class SnapshotInstall {
     }
 
     /** The leader, or who was it lately, sends a part. */
-    void take(Seat from, Message.Part part) {
+    void take(GroupMember from, Message.Part part) {
         if (part.term() < node.term() || !from.equals(source)) {
             return;
         }
@@ -126,7 +126,7 @@ final class SnapshotInstall {
                         && node.termOf(part.index()) != part.indexTerm());
     }
 
-    private void complete(Seat from, Message.Part part) {
+    private void complete(GroupMember from, Message.Part part) {
         source = null;
         begin(0);
         completed++;
@@ -135,7 +135,7 @@ final class SnapshotInstall {
     }
 
     /** The log goes on behind the place; the state has all before, or is of no use any more. */
-    void skip(Seat leader, int term, Messages.Place cut) {
+    void skip(GroupMember leader, int term, Messages.Place cut) {
         applier.installed(cut.index());
         if (cut.index() > node.commitIndex()) {
             // MicroRaft cuts its log there.
@@ -148,13 +148,13 @@ final class SnapshotInstall {
     private void begin(long newTransfer) {
         transfer = newTransfer;
         nextPart = 0;
-        Seat leader = source;
+        GroupMember leader = source;
         if (leader != null) {
             ask(leader);
         }
     }
 
-    private void ask(Seat leader) {
+    private void ask(GroupMember leader) {
         askedAtMillis = clock.millis();
         outbox.add(leader, new Message.Fetch(node.term(), transfer, nextPart));
     }

@@ -31,7 +31,7 @@ final class SnapshotSend {
     private final Outbox outbox;
     private final Runnable touched;
     private final int partBytes;
-    private final Map<Seat, Transfer> transfers = new HashMap<>();
+    private final Map<GroupMember, Transfer> transfers = new HashMap<>();
     private long lastTransfer;
 
     /** One replica that is being filled. */
@@ -83,7 +83,7 @@ final class SnapshotSend {
      *
      * @param index the last entry that is in the store's state, all of which is written
      */
-    void fetch(Seat to, Message.Fetch fetch, long index, int indexTerm) {
+    void fetch(GroupMember to, Message.Fetch fetch, long index, int indexTerm) {
         Transfer transfer = transfers.get(to);
         boolean known =
                 transfer != null
@@ -113,7 +113,7 @@ final class SnapshotSend {
         return transfer.part == 0 && clock.millis() - transfer.begunAtMillis < FRESH_MILLIS;
     }
 
-    private @Nullable Transfer begin(Seat to, long index, int indexTerm) {
+    private @Nullable Transfer begin(GroupMember to, long index, int indexTerm) {
         if (!bandwidth.begin()) {
             return null;
         }
@@ -129,7 +129,7 @@ final class SnapshotSend {
         return transfer;
     }
 
-    private void send(Seat to, int term, Transfer transfer) {
+    private void send(GroupMember to, int term, Transfer transfer) {
         Message.Part part =
                 new Message.Part(
                         term,
@@ -155,7 +155,7 @@ final class SnapshotSend {
     /** Gives up what nobody goes on with. */
     void tick() {
         long oldest = clock.millis() - IDLE_MILLIS_MAX;
-        for (Seat each : new ArrayList<>(transfers.keySet())) {
+        for (GroupMember each : new ArrayList<>(transfers.keySet())) {
             Transfer transfer = transfers.get(each);
             if (transfer != null && transfer.usedAtMillis < oldest) {
                 end(each);
@@ -168,7 +168,7 @@ final class SnapshotSend {
         new ArrayList<>(transfers.keySet()).forEach(this::end);
     }
 
-    private void end(Seat to) {
+    private void end(GroupMember to) {
         Transfer transfer = transfers.remove(to);
         if (transfer != null) {
             transfer.rows.close();

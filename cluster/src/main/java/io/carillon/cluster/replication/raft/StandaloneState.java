@@ -43,7 +43,7 @@ public final class StandaloneState {
         long number = LocalLog.lastGeneration(store) + 1;
         try (Batch batch = store.newBatch()) {
             for (int i = 0; i < shards; i++) {
-                Generation begun = new Generation(number, List.of(self));
+                GroupConfiguration begun = new GroupConfiguration(number, List.of(self));
                 GroupRows.putBegun(batch, new ShardId(i), begun);
             }
             store.write(batch);
@@ -79,7 +79,7 @@ public final class StandaloneState {
         Set<NodeId> others = new TreeSet<>();
         stored.generation().voters().forEach(voter -> others.add(voter.node()));
         try (Batch unused = store.newBatch()) {
-            Generation next = Recovery.applyRest(store, shard, stored, unused);
+            GroupConfiguration next = Recovery.applyRest(store, shard, stored, unused);
             if (next != null) {
                 next.voters().forEach(voter -> others.add(voter.node()));
             }
@@ -116,7 +116,7 @@ public final class StandaloneState {
         if (stored == null) {
             throw new IllegalStateException(shard + " is not in the store any more");
         }
-        Generation generation = stored.generation();
+        GroupConfiguration generation = stored.generation();
         try (Batch batch = store.newBatch()) {
             Recovery.applyRest(store, shard, stored, batch);
             GroupKeys keys = new GroupKeys(new GroupId(shard, generation.number()));

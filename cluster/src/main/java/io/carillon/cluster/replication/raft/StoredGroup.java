@@ -22,20 +22,20 @@ import org.jspecify.annotations.Nullable;
  * @param next the generation that goes on from this one's state, if this one is sealed
  */
 record StoredGroup(
-        Generation generation,
+        GroupConfiguration generation,
         int term,
         int vote,
         long cutIndex,
         int cutTerm,
         long applied,
         List<LogEntry> entries,
-        @Nullable Generation next) {
+        @Nullable GroupConfiguration next) {
 
     /** The state was being replaced when the node stopped: it is none. */
     static final long INSTALLING = -1;
 
     /** A generation that has only begun, with the state that the one before left behind. */
-    static StoredGroup begun(Generation generation) {
+    static StoredGroup begun(GroupConfiguration generation) {
         return new StoredGroup(
                 generation,
                 GroupRows.FIRST_TERM,
@@ -84,7 +84,7 @@ record StoredGroup(
      *
      * @throws StorageException if they are damaged
      */
-    static @Nullable Generation newest(Store store, ShardId shard) {
+    static @Nullable GroupConfiguration newest(Store store, ShardId shard) {
         try (Cursor cursor = store.cursor(GroupRows.SPACE)) {
             GroupKeys keys = newest(cursor, shard, Long.MAX_VALUE);
             return keys == null ? null : generation(store, keys);
@@ -99,20 +99,20 @@ record StoredGroup(
         return new GroupKeys(new GroupId(shard, GroupKeys.generationOf(cursor.key())));
     }
 
-    private static Generation generation(Store store, GroupKeys keys) {
+    private static GroupConfiguration generation(Store store, GroupKeys keys) {
         byte[] row = store.get(GroupRows.SPACE, keys.generation());
         if (row == null) {
             throw damaged(keys, "its voters are missing", null);
         }
         try {
-            return Generation.read(row);
+            return GroupConfiguration.read(row);
         } catch (IllegalArgumentException e) {
             throw damaged(keys, String.valueOf(e.getMessage()), e);
         }
     }
 
     private static StoredGroup read(Store store, Cursor cursor, GroupKeys keys) {
-        Generation generation = generation(store, keys);
+        GroupConfiguration generation = generation(store, keys);
         try {
             int term = 0;
             int vote = -1;
@@ -134,7 +134,7 @@ record StoredGroup(
             long applied = appliedRow == null ? 0 : ByteBuffer.wrap(appliedRow).getLong();
             List<LogEntry> entries = entries(cursor, keys, cutIndex);
             byte[] sealRow = store.get(GroupRows.SPACE, keys.seal());
-            Generation next = sealRow == null ? null : Generation.read(sealRow);
+            GroupConfiguration next = sealRow == null ? null : GroupConfiguration.read(sealRow);
             if (applied > cutIndex + entries.size()) {
                 throw damaged(keys, "its state is ahead of its log", null);
             }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StoredReplica(
         ShardId shard,
-        Generation generation,
+        GroupConfiguration generation,
         int lastTerm,
         long lastIndex,
         @Nullable String unusable) {
@@ -36,7 +36,7 @@ public record StoredReplica(
         if (stored == null || !stored.generation().names(self)) {
             return null;
         }
-        Generation next = stored.next();
+        GroupConfiguration next = stored.next();
         return new StoredReplica(
                 shard,
                 next == null ? stored.generation() : next,

@@ -33,7 +33,7 @@ final class Upkeep {
 
     Upkeep(
             GroupId group,
-            Generation generation,
+            GroupConfiguration generation,
             RaftSettings settings,
             GroupNode node,
             Applier applier,

@@ -6,13 +6,13 @@ import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.Batch;
-import io.carillon.cluster.link.Kept;
 import io.carillon.cluster.link.LinkIdentity;
 import io.carillon.cluster.link.LinkSettings;
 import io.carillon.cluster.link.Message;
 import io.carillon.cluster.link.PeerHandler;
 import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.PeerListener;
+import io.carillon.cluster.link.ReliableMessage;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -141,7 +141,7 @@ final class GrpcNode implements PeerHandler, PeerListener, AutoCloseable {
     }
 
     @Override
-    public void returned(NodeId peer, List<Kept> messages) {
+    public void returned(NodeId peer, List<ReliableMessage> messages) {
         returned.addAndGet(messages.size());
         events.add("returned " + peer);
     }

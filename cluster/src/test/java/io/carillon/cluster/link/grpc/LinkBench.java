@@ -4,13 +4,13 @@ import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.Batch;
 import io.carillon.cluster.link.Delivery;
-import io.carillon.cluster.link.Kept;
 import io.carillon.cluster.link.LinkSettings;
 import io.carillon.cluster.link.LinkStats;
 import io.carillon.cluster.link.Message;
 import io.carillon.cluster.link.PeerHandler;
 import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.PeerListener;
+import io.carillon.cluster.link.ReliableMessage;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -67,7 +67,7 @@ final class LinkBench {
         public void down(NodeId peer, String reason) {}
 
         @Override
-        public void returned(NodeId peer, List<Kept> messages) {}
+        public void returned(NodeId peer, List<ReliableMessage> messages) {}
 
         @Override
         public void tooLarge(NodeId peer, byte kind, byte[] body) {}

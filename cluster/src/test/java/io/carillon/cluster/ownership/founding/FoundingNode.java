@@ -2,36 +2,36 @@ package io.carillon.cluster.ownership.founding;
 
 import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.ownership.Home;
+import io.carillon.cluster.ownership.NodePlacement;
 import java.util.Collection;
 import java.util.List;
 
 /** A node of a test: a process that comes and goes, and a disk that stays. */
-final class FoundingNode implements CharterStore {
-    private final FoundingRules rules;
-    private Home home;
-    private Standing held;
+final class FoundingNode implements BootstrapStore {
+    private final BootstrapRules rules;
+    private NodePlacement placement;
+    private BootstrapStatus held;
     private boolean hasData;
-    private Founding founding;
+    private Bootstrap bootstrap;
 
-    FoundingNode(FoundingRules rules, Home home) {
+    FoundingNode(BootstrapRules rules, NodePlacement placement) {
         this.rules = rules;
-        this.home = home;
+        this.placement = placement;
         start();
     }
 
     @Override
-    public Standing held() {
-        return held == null ? null : FoundingBytes.decode(FoundingBytes.encode(held));
+    public BootstrapStatus held() {
+        return held == null ? null : BootstrapCodec.decode(BootstrapCodec.encode(held));
     }
 
     @Override
-    public void hold(Standing standing) {
-        held = standing;
+    public void hold(BootstrapStatus status) {
+        held = status;
     }
 
     void start() {
-        founding = new Founding(rules, home, this, hasData);
+        bootstrap = new Bootstrap(rules, placement, this, hasData);
     }
 
     /** It ran alone before, and stored something. */
@@ -44,7 +44,7 @@ final class FoundingNode implements CharterStore {
 
     /** The process ends; what is on disk stays. */
     void stop() {
-        founding = null;
+        bootstrap = null;
     }
 
     /** The disk is replaced by an empty one; the node is down. */
@@ -52,42 +52,43 @@ final class FoundingNode implements CharterStore {
         stop();
         held = null;
         hasData = false;
-        Voter voter = new Voter(home.node(), new DiskId(number, number));
-        home = new Home(voter, home.zone());
+        Voter voter = new Voter(placement.node(), new DiskId(number, number));
+        placement = new NodePlacement(voter, placement.zone());
     }
 
     boolean isUp() {
-        return founding != null;
+        return bootstrap != null;
     }
 
-    Home home() {
-        return home;
+    NodePlacement placement() {
+        return placement;
     }
 
-    FoundingState state() {
-        return founding.state();
+    BootstrapState state() {
+        return bootstrap.state();
     }
 
     List<String> complaints() {
-        return founding.complaints();
+        return bootstrap.complaints();
     }
 
-    Standing standing() {
-        return founding.standing();
+    BootstrapStatus status() {
+        return bootstrap.status();
     }
 
-    boolean see(Collection<Home> members) {
-        return founding.see(members);
+    boolean see(Collection<NodePlacement> members) {
+        return bootstrap.see(members);
     }
 
-    boolean hear(Standing standing) {
-        return founding.hear(standing);
+    boolean hear(BootstrapStatus status) {
+        return bootstrap.hear(status);
     }
 
     /** The charter that the node says is in force, or null. */
-    Charter founded() {
-        return founding != null && founding.state() instanceof FoundingState.Founded(var charter)
-                ? charter
+    BootstrapRecord founded() {
+        return bootstrap != null
+                        && bootstrap.state() instanceof BootstrapState.Founded(var bootstrapRecord)
+                ? bootstrapRecord
                 : null;
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.ownership.Cases;
-import io.carillon.cluster.ownership.Home;
+import io.carillon.cluster.ownership.NodePlacement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -19,25 +19,25 @@ import java.util.random.RandomGenerator;
 final class FoundingSim {
     private static final int IN_FLIGHT_MAX = 300;
 
-    private record Word(int from, int to, Standing standing) {}
+    private record Word(int from, int to, BootstrapStatus status) {}
 
     private final RandomGenerator random;
     private final boolean disksFail;
     private final List<FoundingNode> nodes = new ArrayList<>();
     private final List<Word> inFlight = new ArrayList<>();
-    private final Set<Charter> founded = new HashSet<>();
+    private final Set<BootstrapRecord> founded = new HashSet<>();
 
     /** Whether words get through from one to another. */
     private final boolean[][] linked;
 
     private long disks = 1_000;
 
-    FoundingSim(RandomGenerator random, FoundingRules rules, int count, boolean disksFail) {
+    FoundingSim(RandomGenerator random, BootstrapRules rules, int count, boolean disksFail) {
         this.random = random;
         this.disksFail = disksFail;
         linked = new boolean[count][count];
         for (int i = 0; i < count; i++) {
-            nodes.add(new FoundingNode(rules, Cases.home(i, "zone-" + i % 2)));
+            nodes.add(new FoundingNode(rules, Cases.placement(i, "zone-" + i % 2)));
             if (random.nextBoolean()) {
                 nodes.get(i).stop();
             }
@@ -45,7 +45,7 @@ final class FoundingSim {
         repartition();
     }
 
-    Set<Charter> founded() {
+    Set<BootstrapRecord> founded() {
         return founded;
     }
 
@@ -68,7 +68,7 @@ final class FoundingSim {
         }
         for (int round = 0; round < 10; round++) {
             for (int i = 0; i < nodes.size(); i++) {
-                see(i, nodes.stream().map(FoundingNode::home).toList());
+                see(i, nodes.stream().map(FoundingNode::placement).toList());
                 tell(i);
             }
             while (!inFlight.isEmpty()) {
@@ -112,12 +112,12 @@ final class FoundingSim {
 
     private void deliver(Word word) {
         FoundingNode to = nodes.get(word.to());
-        if (to.isUp() && to.hear(word.standing())) {
+        if (to.isUp() && to.hear(word.status())) {
             changed(word.to());
         }
     }
 
-    private void see(int node, List<Home> members) {
+    private void see(int node, List<NodePlacement> members) {
         if (nodes.get(node).isUp() && nodes.get(node).see(members)) {
             changed(node);
         }
@@ -147,22 +147,22 @@ final class FoundingSim {
         if (!nodes.get(from).isUp()) {
             return;
         }
-        byte[] bytes = FoundingBytes.encode(nodes.get(from).standing());
+        byte[] bytes = BootstrapCodec.encode(nodes.get(from).status());
         for (int to = 0; to < nodes.size(); to++) {
             if (to != from && linked[from][to]) {
                 if (inFlight.size() == IN_FLIGHT_MAX) {
                     inFlight.remove(random.nextInt(IN_FLIGHT_MAX));
                 }
-                inFlight.add(new Word(from, to, FoundingBytes.decode(bytes)));
+                inFlight.add(new Word(from, to, BootstrapCodec.decode(bytes)));
             }
         }
     }
 
-    private List<Home> someReachable(int node) {
-        List<Home> members = new ArrayList<>();
+    private List<NodePlacement> someReachable(int node) {
+        List<NodePlacement> members = new ArrayList<>();
         for (int i = 0; i < nodes.size(); i++) {
             if (linked[i][node] && nodes.get(i).isUp() && random.nextInt(10) > 0) {
-                members.add(nodes.get(i).home());
+                members.add(nodes.get(i).placement());
             }
         }
         return members;
@@ -181,10 +181,12 @@ final class FoundingSim {
     /** No disk founds two clusters; without new disks there is only one. */
     private void check() {
         for (FoundingNode node : nodes) {
-            Charter charter = node.founded();
-            if (charter != null && founded.add(charter)) {
-                for (Charter other : founded) {
-                    assertTrue(other.equals(charter) || !other.sharesFounderWith(charter));
+            BootstrapRecord bootstrapRecord = node.founded();
+            if (bootstrapRecord != null && founded.add(bootstrapRecord)) {
+                for (BootstrapRecord other : founded) {
+                    assertTrue(
+                            other.equals(bootstrapRecord)
+                                    || !other.sharesFounderWith(bootstrapRecord));
                 }
                 assertTrue(disksFail || founded.size() == 1, "two clusters: " + founded);
             }

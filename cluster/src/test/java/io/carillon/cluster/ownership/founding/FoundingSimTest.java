@@ -37,7 +37,7 @@ class FoundingSimTest {
         sim.run(STEPS);
         sim.heal();
         sim.checkAllFounded();
-        assertTrue(sim.founded().iterator().next().beginsWith(grown.home().voter()));
+        assertTrue(sim.founded().iterator().next().beginsWith(grown.placement().voter()));
     }
 
     /** More nodes than found it: whoever has data founds it with that, or is no part of it. */
@@ -51,8 +51,10 @@ class FoundingSimTest {
         grown.ranAlone();
         sim.run(STEPS);
         sim.heal();
-        Charter charter = grown.standing().charter();
-        assertTrue(charter == null || charter.beginsWith(grown.home().voter()), "" + charter);
+        BootstrapRecord bootstrapRecord = grown.status().bootstrapRecord();
+        assertTrue(
+                bootstrapRecord == null || bootstrapRecord.beginsWith(grown.placement().voter()),
+                "" + bootstrapRecord);
     }
 
     /** More nodes than found it, by name: the others join, and even halves can't found two. */
@@ -105,7 +107,7 @@ class FoundingSimTest {
         sim.heal();
     }
 
-    private static FoundingRules rules(int size, Set<NodeId> founders) {
-        return new FoundingRules("test", size, 4, 3, founders);
+    private static BootstrapRules rules(int size, Set<NodeId> founders) {
+        return new BootstrapRules("test", size, 4, 3, founders);
     }
 }

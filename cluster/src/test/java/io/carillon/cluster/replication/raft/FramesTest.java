@@ -31,8 +31,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class FramesTest {
-    private static final Seat SENDER = new Seat(2);
-    private static final Generation GENERATION = generation(1);
+    private static final GroupMember SENDER = new GroupMember(2);
+    private static final GroupConfiguration GENERATION = generation(1);
 
     private final Messages messages =
             new Messages(new GroupId(new ShardId(3), 1), ReplicaParts.members(GENERATION));
@@ -143,19 +143,19 @@ class FramesTest {
 
     @Test
     void wordsAboutGenerationsComeOutAsTheyWentIn() {
-        Generation recovered = new Generation(70, GENERATION.voters(), 65);
-        for (Word word :
+        GroupConfiguration recovered = new GroupConfiguration(70, GENERATION.voters(), 65);
+        for (GenerationMessage generationMessage :
                 List.of(
-                        new Word.Ask(),
-                        new Word.Notice(GENERATION, false),
-                        new Word.Notice(recovered, true))) {
-            assertEquals(word, Word.read(word.toFrame()));
+                        new GenerationMessage.Ask(),
+                        new GenerationMessage.Notice(GENERATION, false),
+                        new GenerationMessage.Notice(recovered, true))) {
+            assertEquals(generationMessage, GenerationMessage.read(generationMessage.toFrame()));
         }
-        assertNull(Word.read(frames(GENERATION).begin(0, 16).toBytes()));
-        byte[] whole = new Word.Notice(recovered, true).toFrame();
+        assertNull(GenerationMessage.read(frames(GENERATION).begin(0, 16).toBytes()));
+        byte[] whole = new GenerationMessage.Notice(recovered, true).toFrame();
         for (int length = 0; length < whole.length; length++) {
             byte[] damaged = Arrays.copyOf(whole, length);
-            assertThrows(IllegalArgumentException.class, () -> Word.read(damaged));
+            assertThrows(IllegalArgumentException.class, () -> GenerationMessage.read(damaged));
         }
     }
 
@@ -218,7 +218,7 @@ class FramesTest {
         return writer.toBytes();
     }
 
-    private Frames frames(Generation generation) {
+    private Frames frames(GroupConfiguration generation) {
         return new Frames(
                 generation,
                 new MessageWriter(100, index -> new byte[0]),
@@ -229,8 +229,8 @@ class FramesTest {
         return Entries.entry(index, term, Operation.Records.received(payload.getBytes(UTF_8)));
     }
 
-    private static Generation generation(long diskOfFirst) {
-        return new Generation(
+    private static GroupConfiguration generation(long diskOfFirst) {
+        return new GroupConfiguration(
                 1,
                 List.of(
                         new Voter(new NodeId("a"), new DiskId(1, diskOfFirst)),

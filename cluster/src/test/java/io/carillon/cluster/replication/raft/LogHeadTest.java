@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** What MicroRaft's own log does, and what is made of it. */
 class LogHeadTest {
-    private static final Generation GENERATION =
-            new Generation(1, List.of(new Voter(new NodeId("a"), new DiskId(1, 1))));
+    private static final GroupConfiguration GENERATION =
+            new GroupConfiguration(1, List.of(new Voter(new NodeId("a"), new DiskId(1, 1))));
     private static final Messages MESSAGES =
             new Messages(new GroupId(new ShardId(0), 1), ReplicaParts.members(GENERATION));
 

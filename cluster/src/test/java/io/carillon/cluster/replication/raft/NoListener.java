@@ -14,10 +14,10 @@ final class NoListener implements LeaderListener {
     public void leads(ShardId shard, Epoch epoch, List<Voter> voters, Set<NodeId> inSync) {}
 
     @Override
-    public void seated(ShardId shard, Generation generation) {}
+    public void seated(ShardId shard, GroupConfiguration generation) {}
 
     @Override
-    public void unseated(ShardId shard, Generation generation) {}
+    public void unseated(ShardId shard, GroupConfiguration generation) {}
 
     @Override
     public void follows(ShardId shard, Epoch epoch, @Nullable NodeId leader, List<Voter> voters) {}

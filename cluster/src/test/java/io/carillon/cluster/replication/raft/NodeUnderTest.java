@@ -182,12 +182,12 @@ final class NodeUnderTest {
         }
 
         @Override
-        public void seated(ShardId shard, Generation generation) {
+        public void seated(ShardId shard, GroupConfiguration generation) {
             open(shard);
         }
 
         @Override
-        public void unseated(ShardId shard, Generation generation) {
+        public void unseated(ShardId shard, GroupConfiguration generation) {
             SimMachine machine = machines.remove(shard);
             if (machine == null || machine.epoch() != null) {
                 simulation.bad(shard + " is given up while it is led, or twice");

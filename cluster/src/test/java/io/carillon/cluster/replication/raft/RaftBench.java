@@ -78,7 +78,7 @@ final class RaftBench {
         for (Node node : nodes) {
             for (int shard = 0; shard < shards; shard++) {
                 ShardId id = new ShardId(shard);
-                node.log.place(id, new Generation(1, replicas));
+                node.log.place(id, new GroupConfiguration(1, replicas));
                 Feeder feeder = new Feeder(node, id);
                 node.feeders.add(feeder);
                 node.loop.execute(() -> node.log.open(id, node.loop, feeder));

@@ -421,7 +421,7 @@ class RaftLogTest {
 
     @Test
     void aNodeWithAnEmptiedDiskHasNoVote() {
-        Generation before = trio.generation();
+        GroupConfiguration before = trio.generation();
         Trio.Node node = trio.nodes.getFirst();
         node.store = new MemoryStore(List.of(RaftLog.SPACE, Trio.SPACE));
         RaftLog<String> log =

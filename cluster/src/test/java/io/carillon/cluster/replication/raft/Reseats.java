@@ -41,7 +41,7 @@ final class Reseats {
         if (leader == null) {
             return;
         }
-        Generation generation = Objects.requireNonNull(leader.log().generation(shard));
+        GroupConfiguration generation = Objects.requireNonNull(leader.log().generation(shard));
         boolean repair = random.nextInt(3) > 0 && !isSound(generation);
         List<Voter> voters = repair ? repaired(generation) : drawn(generation);
         begin(leader, shard, generation.next(voters));
@@ -52,7 +52,8 @@ final class Reseats {
         for (ShardId shard : shards) {
             NodeUnderTest leader = leader(shard);
             if (leader != null) {
-                Generation generation = Objects.requireNonNull(leader.log().generation(shard));
+                GroupConfiguration generation =
+                        Objects.requireNonNull(leader.log().generation(shard));
                 if (!isSound(generation)) {
                     begin(leader, shard, generation.next(repaired(generation)));
                 }
@@ -60,7 +61,7 @@ final class Reseats {
         }
     }
 
-    private void begin(NodeUnderTest leader, ShardId shard, Generation next) {
+    private void begin(NodeUnderTest leader, ShardId shard, GroupConfiguration next) {
         leader.log().reseat(shard, next).thenRun(() -> completed++);
     }
 
@@ -70,7 +71,7 @@ final class Reseats {
         return leading.isEmpty() ? null : leading.get(random.nextInt(leading.size()));
     }
 
-    private boolean isSound(Generation generation) {
+    private boolean isSound(GroupConfiguration generation) {
         return generation.voters().stream().allMatch(this::isThere);
     }
 
@@ -78,7 +79,7 @@ final class Reseats {
         return nodes.stream().anyMatch(node -> node.voter().equals(voter));
     }
 
-    private List<Voter> repaired(Generation generation) {
+    private List<Voter> repaired(GroupConfiguration generation) {
         return generation.voters().stream()
                 .map(voter -> voter(Integer.parseInt(voter.node().name().substring(1))))
                 .toList();
@@ -88,7 +89,7 @@ final class Reseats {
         return nodes.get(node).voter();
     }
 
-    private List<Voter> drawn(Generation generation) {
+    private List<Voter> drawn(GroupConfiguration generation) {
         List<Voter> voters = new ArrayList<>(generation.voters());
         voters.removeIf(voter -> !isThere(voter));
         Collections.shuffle(voters, random);
@@ -122,13 +123,13 @@ final class Reseats {
     }
 
     /** The generations that some node has a replica of. */
-    private Stream<Generation> alive(ShardId shard) {
-        Set<Generation> alive =
+    private Stream<GroupConfiguration> alive(ShardId shard) {
+        Set<GroupConfiguration> alive =
                 nodes.stream().flatMap(node -> replicas(node, shard)).collect(Collectors.toSet());
         return alive.stream();
     }
 
-    private static Stream<Generation> replicas(NodeUnderTest node, ShardId shard) {
+    private static Stream<GroupConfiguration> replicas(NodeUnderTest node, ShardId shard) {
         StoredGroup newest = StoredGroup.read(node.store(), shard);
         StoredGroup before =
                 newest == null
@@ -141,11 +142,11 @@ final class Reseats {
     }
 
     /** The generation that the shard has come to. */
-    Generation newest(ShardId shard) {
+    GroupConfiguration newest(ShardId shard) {
         return nodes.stream()
                 .map(node -> node.log().generation(shard))
                 .filter(Objects::nonNull)
-                .max(Comparator.comparingLong(Generation::number))
+                .max(Comparator.comparingLong(GroupConfiguration::number))
                 .orElseThrow();
     }
 }

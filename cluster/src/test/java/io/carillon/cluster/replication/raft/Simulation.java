@@ -38,7 +38,7 @@ final class Simulation {
     private final List<Set<Long>> acknowledged = new ArrayList<>();
     private final Map<String, Integer> leaders = new HashMap<>();
     private final List<String> bad = new ArrayList<>();
-    private final List<Generation> charter = new ArrayList<>();
+    private final List<GroupConfiguration> charter = new ArrayList<>();
     private final Reseats reseats;
     private boolean chaos = true;
     private boolean load = true;
@@ -204,7 +204,7 @@ final class Simulation {
         for (int shard = 0; shard < SHARDS; shard++) {
             List<Voter> voters =
                     nodes.subList(shard, shard + 3).stream().map(NodeUnderTest::voter).toList();
-            charter.add(new Generation(1, voters));
+            charter.add(new GroupConfiguration(1, voters));
         }
         nodes.forEach(this::boot);
     }
@@ -365,7 +365,7 @@ final class Simulation {
     }
 
     private void check(ShardId shard) {
-        Generation generation = reseats.newest(shard);
+        GroupConfiguration generation = reseats.newest(shard);
         Map<Long, Long> first = null;
         int leading = 0;
         for (NodeUnderTest node : nodes) {

@@ -34,22 +34,24 @@ class StandaloneStateTest {
 
         StandaloneState.replicate(store, NODE, SHARDS);
         assertTrue(StandaloneState.isReplicated(store));
-        assertEquals(new Generation(8, List.of(self)), StoredGroup.newest(store, new ShardId(3)));
+        assertEquals(
+                new GroupConfiguration(8, List.of(self)),
+                StoredGroup.newest(store, new ShardId(3)));
         assertEquals(List.of(), StandaloneState.obstacles(store, NODE, SHARDS));
 
-        begin(new Generation(9, List.of(self, OTHER)));
+        begin(new GroupConfiguration(9, List.of(self, OTHER)));
         String obstacle = "shard 2 has replicas on [n2], too";
         assertEquals(List.of(obstacle), StandaloneState.obstacles(store, NODE, SHARDS));
         assertThrows(IllegalStateException.class, this::detach);
         assertTrue(StandaloneState.isReplicated(store));
 
-        begin(new Generation(10, List.of(self)));
+        begin(new GroupConfiguration(10, List.of(self)));
         detach();
         assertFalse(StandaloneState.isReplicated(store));
         assertEquals(10, LocalLog.lastGeneration(store));
     }
 
-    private void begin(Generation generation) {
+    private void begin(GroupConfiguration generation) {
         try (Batch batch = store.newBatch()) {
             GroupRows.putBegun(batch, new ShardId(2), generation);
             store.write(batch);

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 /** What a group writes is what it finds at the next start. */
 class StoredGroupTest {
     private static final ShardId SHARD = new ShardId(7);
-    private static final Generation GENERATION =
-            new Generation(
+    private static final GroupConfiguration GENERATION =
+            new GroupConfiguration(
                     2,
                     List.of(
                             new Voter(new NodeId("a"), new DiskId(1, 1)),
@@ -107,7 +107,7 @@ class StoredGroupTest {
     @Test
     void aSealedGroupAndTheOneThatFollowsAreThere() {
         writeAll(1, 5);
-        Generation next = GENERATION.next(GENERATION.voters().subList(1, 3));
+        GroupConfiguration next = GENERATION.next(GENERATION.voters().subList(1, 3));
         rows.putSeal(next, true);
         store.write(batch);
         assertEquals(StoredGroup.begun(next), read());
@@ -120,7 +120,7 @@ class StoredGroupTest {
     @Test
     void ofAShardThatWasGivenUpItsHeirIsLeft() {
         writeAll(1, 5);
-        Generation heir = new Generation(9, GENERATION.voters().subList(0, 1), 8);
+        GroupConfiguration heir = new GroupConfiguration(9, GENERATION.voters().subList(0, 1), 8);
         GroupRows.putGivenUp(batch, SHARD, heir);
         store.write(batch);
         assertEquals(heir, StoredGroup.newest(store, SHARD));
@@ -143,7 +143,7 @@ class StoredGroupTest {
                 Messages.MODEL
                         .createRaftTermPersistentStateBuilder()
                         .setTerm(9)
-                        .setVotedFor(new Seat(1))
+                        .setVotedFor(new GroupMember(1))
                         .build());
         rows.persistLogEntries(
                 LongStream.rangeClosed(first, last).mapToObj(StoredGroupTest::entry).toList());

@@ -47,7 +47,7 @@ final class Trio {
     long syncMillis = 1;
 
     private final RaftSettings settings;
-    private final Generation first;
+    private final GroupConfiguration first;
 
     private final int voters;
 
@@ -71,8 +71,8 @@ final class Trio {
     }
 
     /** The first one. */
-    Generation generation() {
-        return new Generation(1, voters(nodes.subList(0, voters)));
+    GroupConfiguration generation() {
+        return new GroupConfiguration(1, voters(nodes.subList(0, voters)));
     }
 
     static List<Voter> voters(List<Node> nodes) {
@@ -282,7 +282,7 @@ final class Trio {
         }
 
         @Override
-        public void seated(ShardId shard, Generation generation) {
+        public void seated(ShardId shard, GroupConfiguration generation) {
             if (!seated) {
                 seated = true;
                 loop.execute(() -> log.open(SHARD, loop, this));
@@ -290,7 +290,7 @@ final class Trio {
         }
 
         @Override
-        public void unseated(ShardId shard, Generation generation) {
+        public void unseated(ShardId shard, GroupConfiguration generation) {
             seated = false;
             events.add("unseated");
         }

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whatever another replica of a shard sends, and whatever the disk has of the shard's log. */
 class RaftFuzzTest {
     private static final ShardId SHARD = new ShardId(3);
-    private static final Generation GENERATION =
-            new Generation(
+    private static final GroupConfiguration GENERATION =
+            new GroupConfiguration(
                     2,
                     List.of(
                             new Voter(new NodeId("a"), new DiskId(1, 1)),
@@ -43,7 +43,7 @@ class RaftFuzzTest {
                     GENERATION,
                     new MessageWriter(1 << 20, _ -> new byte[0]),
                     new MessageReader(MESSAGES));
-    private static final Seat SENDER = new Seat(1);
+    private static final GroupMember SENDER = new GroupMember(1);
 
     static Stream<Arguments> frames() {
         Place place = new Place(7, 2);
@@ -69,8 +69,8 @@ class RaftFuzzTest {
                                         new Message.Digest(2, 3, 4))
                                 .map(each -> write(List.of(each))),
                         Stream.of(
-                                new Word.Ask().toFrame(),
-                                new Word.Notice(GENERATION, true).toFrame()))
+                                new GenerationMessage.Ask().toFrame(),
+                                new GenerationMessage.Notice(GENERATION, true).toFrame()))
                 .map(each -> Arguments.of((Object) each));
     }
 
@@ -102,16 +102,16 @@ class RaftFuzzTest {
     }
 
     private static void readFrame(byte[] data) {
-        Word word;
+        GenerationMessage generationMessage;
         List<Message> messages;
         try {
-            word = Word.read(data);
-            messages = word == null ? FRAMES.read(data).messages() : List.of();
+            generationMessage = GenerationMessage.read(data);
+            messages = generationMessage == null ? FRAMES.read(data).messages() : List.of();
         } catch (IllegalArgumentException e) {
             return;
         }
-        if (word != null) {
-            assertEquals(word, Word.read(word.toFrame()));
+        if (generationMessage != null) {
+            assertEquals(generationMessage, GenerationMessage.read(generationMessage.toFrame()));
             return;
         }
         for (Message each : messages) {

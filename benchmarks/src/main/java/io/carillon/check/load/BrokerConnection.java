@@ -1,0 +1,118 @@
+package io.carillon.check.load;
+
+import io.carillon.mqtt.codec.DecoderLimits;
+import io.carillon.mqtt.codec.MalformedPacket;
+import io.carillon.mqtt.codec.PacketDecoder;
+import io.carillon.mqtt.codec.PacketEncoder;
+import io.carillon.mqtt.codec.Side;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One connection to a broker, packets in and out. Belongs to its event loop. */
+final class BrokerConnection extends ByteToMessageDecoder {
+    private final Owner owner;
+    private final int number;
+    private final int node;
+    private final PacketEncoder encoder;
+    private final PacketDecoder decoder =
+            new PacketDecoder(DecoderLimits.DEFAULT, InstantSource.system(), Side.CLIENT);
+    private @Nullable Channel channel;
+    private long heardNanos;
+
+    /** Who hears from it. */
+    interface Owner {
+        /** TCP connects; nothing has been said. */
+        void opened(BrokerConnection connection);
+
+        void received(BrokerConnection connection, Packet packet);
+
+        /** It is no more; also if TCP did not connect. Once. */
+        void closed(BrokerConnection connection);
+    }
+
+    BrokerConnection(Owner owner, int number, int node, MqttVersion version) {
+        this.owner = owner;
+        this.number = number;
+        this.node = node;
+        encoder = new PacketEncoder(version, InstantSource.system(), Side.CLIENT);
+        decoder.accepted(version, 0);
+    }
+
+    int number() {
+        return number;
+    }
+
+    int node() {
+        return node;
+    }
+
+    /** When bytes came last, or when it was opened. */
+    long heardNanos() {
+        return heardNanos;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        channel = context.channel();
+        heardNanos = System.nanoTime();
+        owner.opened(this);
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
+            throws MalformedPacket {
+        heardNanos = System.nanoTime();
+        for (Packet packet = decoder.decode(in); packet != null; packet = decoder.decode(in)) {
+            owner.received(this, packet);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        owner.closed(this);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause.getCause() instanceof MalformedPacket) {
+            System.err.println("carillon-check: a broker sent what is no packet: " + cause);
+        }
+        context.close();
+    }
+
+    void send(Packet packet) {
+        Channel to = channel;
+        if (to != null && to.isActive()) {
+            ByteBuf out = to.alloc().buffer();
+            encoder.encode(packet, out);
+            to.writeAndFlush(out, to.voidPromise());
+        }
+    }
+
+    void reading(boolean on) {
+        Channel of = channel;
+        if (of != null) {
+            of.config().setAutoRead(on);
+        }
+    }
+
+    boolean isOpen() {
+        Channel of = channel;
+        return of != null && of.isActive();
+    }
+
+    /** Ends it at once; the owner hears of that. */
+    void close() {
+        Channel of = channel;
+        if (of != null) {
+            of.close();
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package io.carillon.check.load;
+
+import io.carillon.check.load.Plan.Habits;
+import io.carillon.check.load.Plan.Wish;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Who takes part: a small crowd in which every kind of client meets every other. Client ids tell
+ * what they are.
+ */
+public final class ClientPlans {
+    private static final int GROUPS = 3;
+    private static final int TOPICS = 4;
+
+    /** The group of topics that mortals write to, and nobody reads. */
+    private static final int UNHEARD = GROUPS;
+
+    /**
+     * Topics from this group on have one publisher and one subscriber each, so that a single leader
+     * decides, and no other message holds the acknowledgement back.
+     */
+    private static final int FIRST_PAIR = GROUPS + 1;
+
+    private static final int PAIRS = 36;
+
+    private static final int RETAINED_TOPICS = 32;
+    private static final Habits TRAVELLER = new Habits(3, 2, 3, 0, 0, false);
+    private static final Habits FICKLE = new Habits(1, 1, 1, 12, 0, false);
+    private static final Habits SLOW = new Habits(0, 1, 1, 0, 8, false);
+
+    private final String run;
+    private final boolean shares;
+    private final List<Plan> plans = new ArrayList<>();
+
+    private ClientPlans(String run, boolean shares) {
+        this.run = run;
+        this.shares = shares;
+    }
+
+    /**
+     * Draws it up.
+     *
+     * @param perSecond messages of all together
+     * @param shares whether the brokers know shared subscriptions
+     */
+    public static List<Plan> of(String run, double perSecond, boolean shares) {
+        ClientPlans clientPlans = new ClientPlans(run, shares);
+        clientPlans.subscribers();
+        clientPlans.publishers(perSecond);
+        clientPlans.wills();
+        return List.copyOf(clientPlans.plans);
+    }
+
+    private void subscribers() {
+        for (int group = 0; group < GROUPS; group++) {
+            Wish twice = new Wish(Topics.plainAll(run, group), QoS.EXACTLY_ONCE);
+            Wish once = new Wish(Topics.plainAll(run, group), QoS.AT_LEAST_ONCE);
+            listener("durable-calm-" + group, group, true, twice, Habits.CALM);
+            listener("durable-travels-" + group, group + 1, true, twice, TRAVELLER);
+            listener("durable-slow-" + group, group, true, once, SLOW);
+            listener("durable-fickle-" + group, group + 1, true, twice, FICKLE);
+            listener("transient-calm-" + group, group, false, twice, Habits.CALM);
+            listener("transient-travels-" + group, group + 1, false, once, TRAVELLER);
+        }
+        for (int i = 0; i < PAIRS; i++) {
+            Wish wish = new Wish(Topics.plainAll(run, FIRST_PAIR + i), QoS.EXACTLY_ONCE);
+            listener("sleeper-" + i, i, true, wish, Habits.ASLEEP);
+        }
+        if (shares) {
+            for (int member = 0; member < 3; member++) {
+                for (int group = 0; group < 2; group++) {
+                    Wish wish =
+                            new Wish(
+                                    Topics.shared("crew-" + group, Topics.plainAll(run, group)),
+                                    group == 0 ? QoS.EXACTLY_ONCE : QoS.AT_LEAST_ONCE);
+                    Habits habits = member == 0 ? TRAVELLER : Habits.CALM;
+                    listener("crew-" + group + "-" + member, member, true, wish, habits);
+                }
+            }
+        }
+        Wish wills = new Wish(Topics.willAll(run), QoS.EXACTLY_ONCE);
+        listener("heir-0", 0, true, wills, Habits.CALM);
+        listener("heir-1", 1, true, wills, TRAVELLER);
+    }
+
+    private void publishers(double perSecond) {
+        int publishers = 4 * GROUPS;
+        int writers = 4;
+        double each = perSecond / 2 / (publishers + writers);
+        for (int i = 0; i < PAIRS; i++) {
+            List<String> topic = List.of(Topics.plain(run, FIRST_PAIR + i, 0));
+            double half = perSecond / 2 / PAIRS;
+            speaker("partner-" + i, i / 2, i % 2 == 0, topic, false, half, Habits.CALM);
+        }
+        for (int i = 0; i < publishers; i++) {
+            int group = i % GROUPS;
+            List<String> topics =
+                    IntStream.range(0, TOPICS)
+                            .mapToObj(topic -> Topics.plain(run, group, topic))
+                            .toList();
+            boolean durable = i % 4 != 3;
+            Habits habits = i < GROUPS ? Habits.CALM : TRAVELLER;
+            speaker("publisher-" + i, i, durable, topics, false, each, habits);
+        }
+        for (int i = 0; i < writers; i++) {
+            // Each topic has two of the writers, who know nothing of each other.
+            int half = i % 2;
+            List<String> topics =
+                    IntStream.range(0, RETAINED_TOPICS)
+                            .filter(topic -> topic % 2 == half)
+                            .mapToObj(topic -> Topics.retained(run, topic))
+                            .toList();
+            Habits habits = i < 2 ? Habits.CALM : TRAVELLER;
+            speaker("writer-" + i, i / 2, true, topics, true, each, habits);
+        }
+    }
+
+    private void wills() {
+        for (int i = 0; i < 6; i++) {
+            Habits habits = i < 2 ? Habits.CALM : new Habits(4, 4, 12, 0, 0, false);
+            plans.add(
+                    new Plan(
+                            id("mortal-" + i),
+                            version(i),
+                            i % 3 == 0,
+                            List.of(),
+                            List.of(Topics.plain(run, UNHEARD, i)),
+                            false,
+                            1,
+                            true,
+                            habits));
+        }
+    }
+
+    private void listener(String name, int version, boolean durable, Wish wish, Habits habits) {
+        plans.add(
+                new Plan(
+                        id(name),
+                        version(version),
+                        durable,
+                        List.of(wish),
+                        List.of(),
+                        false,
+                        0,
+                        false,
+                        habits));
+    }
+
+    private void speaker(
+            String name,
+            int version,
+            boolean durable,
+            List<String> topics,
+            boolean retain,
+            double perSecond,
+            Habits habits) {
+        plans.add(
+                new Plan(
+                        id(name),
+                        version(version),
+                        durable,
+                        List.of(),
+                        topics,
+                        retain,
+                        perSecond,
+                        false,
+                        habits));
+    }
+
+    private String id(String name) {
+        return run + "-" + name;
+    }
+
+    private static MqttVersion version(int number) {
+        return number % 2 == 0 ? MqttVersion.V5 : MqttVersion.V3_1_1;
+    }
+}

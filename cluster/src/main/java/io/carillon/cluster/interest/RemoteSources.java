@@ -1,0 +1,135 @@
+package io.carillon.cluster.interest;
+
+import io.carillon.cluster.Epoch;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.interest.Message.Answer;
+import io.carillon.cluster.interest.Message.Changes;
+import io.carillon.cluster.interest.Message.State;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The owners that other nodes speak for. On the loop. */
+final class RemoteSources {
+    private final InterestContext here;
+    private final Acknowledgements acknowledgements;
+    private final Map<InterestSource, RemoteInterest> known = new LinkedHashMap<>();
+
+    /** Peers that are up, and of these the ones that have not said yet whom they speak for. */
+    private final Set<NodeId> peers = new LinkedHashSet<>();
+
+    private final Set<NodeId> silent = new LinkedHashSet<>();
+
+    RemoteSources(InterestContext here) {
+        this.here = here;
+        this.acknowledgements = new Acknowledgements(here);
+    }
+
+    Collection<RemoteInterest> all() {
+        return known.values();
+    }
+
+    /** True if all is known that peers within reach speak for. */
+    boolean isCaughtUp() {
+        return silent.isEmpty()
+                && known.values().stream()
+                        .allMatch(
+                                each ->
+                                        each.isComplete()
+                                                || peers.stream().noneMatch(each::isSpokenForBy));
+    }
+
+    boolean isComplete(InterestSource source) {
+        RemoteInterest heard = known.get(source);
+        return heard != null && heard.isComplete();
+    }
+
+    void peerUp(NodeId peer) {
+        peers.add(peer);
+        silent.add(peer);
+    }
+
+    void peerDown(NodeId peer) {
+        peers.remove(peer);
+        silent.remove(peer);
+        acknowledgements.forget(peer);
+        known.values().forEach(each -> each.peerDown(peer));
+    }
+
+    boolean hasGreeted(NodeId peer) {
+        return !silent.contains(peer);
+    }
+
+    /** What is known has to be heard again. */
+    void outdate() {
+        silent.addAll(peers);
+        known.values().forEach(RemoteInterest::outdate);
+    }
+
+    /** The peer has said whom it speaks for. */
+    void greeted(NodeId peer) {
+        silent.remove(peer);
+    }
+
+    void told(NodeId from, State state) {
+        remote(state.sourceEpoch().source()).told(from, state);
+    }
+
+    void changed(NodeId from, Changes changes) {
+        remote(changes.sourceEpoch().source()).changed(from, changes);
+    }
+
+    void answered(NodeId from, Answer answer) {
+        RemoteInterest asker = known.get(answer.sourceEpoch().source());
+        if (asker != null) {
+            asker.answered(from, answer);
+        }
+    }
+
+    /** Somebody speaks for an owner whose reign is over. */
+    void refer(NodeId from, SourceEpoch later) {
+        acknowledgements.refer(from, later);
+    }
+
+    /** The latest epoch in which somebody was heard to speak for the owner; null if nobody was. */
+    @Nullable Epoch epochOf(InterestSource source) {
+        RemoteInterest heard = known.get(source);
+        return heard == null ? null : heard.epoch();
+    }
+
+    void inherit(SourceEpoch sourceEpoch, long version, WantTable strings) {
+        remote(sourceEpoch.source()).inherit(sourceEpoch, version, strings);
+    }
+
+    /** Nothing happens if a peer within reach speaks for the owner: it is not gone. */
+    void forget(InterestSource source) {
+        RemoteInterest gone = known.get(source);
+        if (gone != null && peers.stream().noneMatch(gone::isSpokenForBy)) {
+            leave(source);
+        }
+    }
+
+    void leave(InterestSource source) {
+        @Nullable RemoteInterest leaving = known.get(source);
+        if (leaving != null) {
+            leaving.leave(() -> known.remove(source, leaving));
+        }
+    }
+
+    void turnEnd() {
+        acknowledgements.send();
+    }
+
+    void tick() {
+        new ArrayList<>(known.values()).forEach(RemoteInterest::tick);
+    }
+
+    private RemoteInterest remote(InterestSource source) {
+        return known.computeIfAbsent(
+                source, each -> new RemoteInterest(here, each, acknowledgements));
+    }
+}

@@ -1,0 +1,169 @@
+package io.carillon.cluster.ownership;
+
+import io.carillon.cluster.Voter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who holds which shard while a plan is worked out. Zones come before loads: no step seats replicas
+ * of a shard closer together than they are. One thread.
+ */
+final class PlacementPlan {
+    static final Comparator<NodePlacement> BY_VOTER = Comparator.comparing(NodePlacement::voter);
+
+    /** A replica that changes its seat. */
+    record Move(int shard, NodePlacement from, NodePlacement to) {}
+
+    /** Who may be given replicas, in the order of their names. */
+    private final List<NodePlacement> takers;
+
+    private final List<Set<NodePlacement>> seats = new ArrayList<>();
+    private final Map<NodePlacement, Integer> loads = new HashMap<>();
+    private final Map<NodePlacement, Rendezvous> wishes = new HashMap<>();
+
+    PlacementPlan(int shards, Collection<NodePlacement> takers) {
+        this.takers = takers.stream().sorted(BY_VOTER).toList();
+        for (int i = 0; i < shards; i++) {
+            seats.add(new TreeSet<>(BY_VOTER));
+        }
+    }
+
+    List<Voter> voters(int shard) {
+        return seats.get(shard).stream().map(NodePlacement::voter).toList();
+    }
+
+    int size(int shard) {
+        return seats.get(shard).size();
+    }
+
+    int load(NodePlacement placement) {
+        return loads.getOrDefault(placement, 0);
+    }
+
+    void seat(int shard, NodePlacement placement) {
+        if (seats.get(shard).add(placement)) {
+            loads.merge(placement, 1, Integer::sum);
+        }
+    }
+
+    void unseat(int shard, NodePlacement placement) {
+        if (seats.get(shard).remove(placement)) {
+            loads.merge(placement, -1, Integer::sum);
+        }
+    }
+
+    /** Who wants the shard most, of those furthest from its other replicas; null if all have it. */
+    @Nullable NodePlacement keenest(int shard) {
+        return choose(shard, Comparator.comparingInt(placement -> 0));
+    }
+
+    /** Who has least, of those furthest from the shard's other replicas; null if all have it. */
+    @Nullable NodePlacement idlest(int shard) {
+        return choose(shard, Comparator.comparingInt(this::load));
+    }
+
+    private @Nullable NodePlacement choose(int shard, Comparator<NodePlacement> then) {
+        return takers.stream()
+                .filter(placement -> !seats.get(shard).contains(placement))
+                .min(
+                        Comparator.<NodePlacement>comparingInt(
+                                        placement -> inZone(shard, placement))
+                                .thenComparing(then)
+                                .thenComparingLong(placement -> ~score(shard, placement)))
+                .orElse(null);
+    }
+
+    /** Who is least missed, of those that may go: it shares its zone, and has most. */
+    @Nullable NodePlacement mostDispensable(int shard, Comparator<NodePlacement> first) {
+        return seats.get(shard).stream()
+                .max(
+                        first.thenComparingInt(placement -> inZone(shard, placement))
+                                .thenComparingInt(this::load)
+                                .thenComparingLong(placement -> ~score(shard, placement)))
+                .orElse(null);
+    }
+
+    /**
+     * Moves one replica to a zone with fewer of its shard, and returns how; null if none is there.
+     *
+     * @param movable the shards that may be changed
+     */
+    @Nullable Move spread(IntPredicate movable) {
+        for (int shard = 0; shard < seats.size(); shard++) {
+            if (!movable.test(shard)) {
+                continue;
+            }
+            NodePlacement from = mostDispensable(shard, Comparator.comparingInt(placement -> 0));
+            NodePlacement to = idlest(shard);
+            if (from != null && to != null && inZone(shard, to) + 1 < inZone(shard, from)) {
+                return move(shard, from, to);
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Moves one replica so that the takers' loads get more even, and returns how; null once they
+     * are as even as the zones allow.
+     *
+     * @param movable the shards that may be changed
+     */
+    @Nullable Move even(IntPredicate movable) {
+        LoadBalancing.Step<NodePlacement> step =
+                LoadBalancing.next(
+                        takers, this::load, (from, to) -> shardFor(from, to, movable) != null);
+        if (step == null) {
+            return null;
+        }
+        Integer shard = shardFor(step.from(), step.to(), movable);
+        return shard == null ? null : move(shard, step.from(), step.to());
+    }
+
+    private Move move(int shard, NodePlacement from, NodePlacement to) {
+        unseat(shard, from);
+        seat(shard, to);
+        return new Move(shard, from, to);
+    }
+
+    /** What the one can give to the other: of all shards, the one that it wants most. */
+    private @Nullable Integer shardFor(NodePlacement from, NodePlacement to, IntPredicate movable) {
+        Integer best = null;
+        for (int shard = 0; shard < seats.size(); shard++) {
+            Set<NodePlacement> seated = seats.get(shard);
+            boolean moves =
+                    seated.contains(from)
+                            && !seated.contains(to)
+                            && movable.test(shard)
+                            && staysSpread(shard, from, to);
+            if (moves && (best == null || score(shard, to) > score(best, to))) {
+                best = shard;
+            }
+        }
+        return best;
+    }
+
+    private boolean staysSpread(int shard, NodePlacement from, NodePlacement to) {
+        return from.zone().equals(to.zone()) || inZone(shard, to) + 1 <= inZone(shard, from);
+    }
+
+    /** Replicas of the shard in the home's zone. */
+    private int inZone(int shard, NodePlacement placement) {
+        int count = 0;
+        for (NodePlacement each : seats.get(shard)) {
+            count += each.zone().equals(placement.zone()) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private long score(int shard, NodePlacement placement) {
+        return wishes.computeIfAbsent(placement, h -> new Rendezvous(h.node())).score(shard);
+    }
+}

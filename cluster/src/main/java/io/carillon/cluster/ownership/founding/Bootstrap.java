@@ -1,0 +1,328 @@
+package io.carillon.cluster.ownership.founding;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.Voter;
+import io.carillon.cluster.ownership.NodePlacement;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's part in the founding of its cluster.
+ *
+ * <p>Three rules, and agreement follows. A node keeps one charter, on disk, and takes no other. A
+ * charter is in force once <em>all</em> of its founders have it. Who draws one draws it from the
+ * rules and the names alone. So two charters in force would need a founder with two, unless they
+ * had no founder in common: which names in the {@link BootstrapRules} exclude, and otherwise the
+ * number of nodes that were started.
+ *
+ * <p>The price is that all founders have to be there, once. Nobody waits for anybody afterwards.
+ *
+ * <p>One node may come with data, from when it ran alone: the cluster begins with that. It takes no
+ * charter that would hide it.
+ *
+ * <p>Nodes tell each other their {@link BootstrapStatus}, and nothing else: each tells all it sees,
+ * every second or so and when told to. Decides only; one thread.
+ */
+public final class Bootstrap {
+    private static final String LOST =
+            "this node founded the cluster, but its data directory lacks the charter: it was"
+                    + " damaged or restored in part. Remove it whole, so that the node joins anew";
+
+    private static final String TO_KEEP_IT =
+            "; to keep what is in it, let that node run alone (cluster.enabled: false) and connect"
+                    + " it by a bridge";
+
+    private final BootstrapRules rules;
+    private final NodePlacement self;
+    private final BootstrapStore store;
+
+    /** By name: who is to be seen, this node among them. */
+    private final Map<NodeId, NodePlacement> visible = new TreeMap<>();
+
+    /** Of those, who said that it has no charter; bounded by them. */
+    private final Set<Voter> blank = new HashSet<>();
+
+    /** Of those, and this node, who has data from when it ran alone. */
+    private final Set<Voter> withData = new TreeSet<>();
+
+    /** The founders known to have this node's charter. */
+    private final Set<Voter> holders = new HashSet<>();
+
+    /** What other nodes have that keeps this one waiting; bounded by who is to be seen. */
+    private final Map<NodeId, String> complaints = new HashMap<>();
+
+    private BootstrapStatus status;
+    private @Nullable String refusal;
+
+    /**
+     * A node's part, with what it has on disk.
+     *
+     * @param hasData whether the node ran alone and stored something that no cluster has yet
+     * @throws io.carillon.storage.StorageException if that can't be read
+     */
+    public Bootstrap(
+            BootstrapRules rules, NodePlacement self, BootstrapStore store, boolean hasData) {
+        this.rules = rules;
+        this.self = self;
+        this.store = store;
+        visible.put(self.node(), self);
+        BootstrapStatus held = store.held();
+        status = held == null ? new BootstrapStatus(self.voter(), null, false, hasData) : held;
+        if (hasData) {
+            withData.add(self.voter());
+        }
+        BootstrapRecord bootstrapRecord = status.bootstrapRecord();
+        if (bootstrapRecord != null) {
+            holders.add(self.voter());
+            refusal = status.founded() ? rules.mismatch(bootstrapRecord) : null;
+            if (refusal == null && hides(bootstrapRecord)) {
+                refusal = hasItsOwn(bootstrapRecord);
+            }
+            if (!status.from().equals(self.voter())) {
+                refusal =
+                        "the data directory is that of %s, this is %s: give each node its own"
+                                .formatted(status.from(), self.voter());
+            }
+        }
+    }
+
+    /** What this node says of itself: to be told to all it sees. */
+    public BootstrapStatus status() {
+        return status;
+    }
+
+    public BootstrapState state() {
+        String refused = refusal;
+        if (refused != null) {
+            return new BootstrapState.Refused(refused);
+        }
+        BootstrapRecord bootstrapRecord = status.bootstrapRecord();
+        if (bootstrapRecord == null) {
+            return new BootstrapState.Waiting(
+                    reason(WaitReason.toDraw(rules, visible.values(), silent(), withData)));
+        }
+        return status.founded()
+                ? new BootstrapState.Founded(bootstrapRecord)
+                : new BootstrapState.Waiting(reason(WaitReason.toFound(bootstrapRecord, holders)));
+    }
+
+    /** What is wrong with others, for people; none if all is well. */
+    public List<String> complaints() {
+        return List.copyOf(complaints.values());
+    }
+
+    /**
+     * These nodes are members now; this one always is. True if this node's standing changed: it is
+     * to be told at once.
+     */
+    public boolean see(Collection<NodePlacement> members) {
+        visible.clear();
+        members.forEach(placement -> visible.put(placement.node(), placement));
+        visible.put(self.node(), self);
+        blank.removeIf(voter -> !isVisible(voter));
+        withData.removeIf(voter -> !isVisible(voter));
+        complaints.keySet().retainAll(visible.keySet());
+        return draw();
+    }
+
+    /**
+     * Another node told its standing. True if this node's own is to be told at once: it changed, or
+     * the other one is behind.
+     */
+    public boolean hear(BootstrapStatus other) {
+        BootstrapRecord theirs = other.bootstrapRecord();
+        boolean behind = status.founded() && !other.founded();
+        if (refusal != null || other.from().equals(self.voter())) {
+            return false;
+        }
+        if (theirs == null) {
+            if (isVisible(other.from())) {
+                blank.add(other.from());
+                if (other.hasData()) {
+                    withData.add(other.from());
+                }
+            }
+            return draw() || behind;
+        }
+        blank.remove(other.from());
+        BootstrapRecord mine = status.bootstrapRecord();
+        if (mine == null) {
+            return take(theirs, other);
+        }
+        if (!mine.equals(theirs)) {
+            return differ(mine, theirs, other) || behind;
+        }
+        if (mine.isFounder(other.from())) {
+            holders.add(other.from());
+        }
+        return founded(mine, other.founded()) || behind;
+    }
+
+    /**
+     * Draws the charter once all that are to be seen have said that they have none, and enough are;
+     * the first of the founders does. Nobody does while data would be left out.
+     */
+    private boolean draw() {
+        if (status.bootstrapRecord() != null || refusal != null) {
+            return false;
+        }
+        if (withData.size() > 1 && withData.contains(self.voter())) {
+            refusal =
+                    "these nodes have data of their own, from when they ran alone, and a cluster"
+                            + " begins with that of one: "
+                            + withData.stream().map(Voter::node).toList()
+                            + ". Start all but one of them with an empty node.dataDir"
+                            + TO_KEEP_IT;
+            return true; // the others are to hear why
+        }
+        List<NodePlacement> founders = BootstrapRecord.founders(rules, visible.values(), withData);
+        List<NodePlacement> first =
+                founders.stream()
+                        .filter(placement -> withData.contains(placement.voter()))
+                        .toList();
+        boolean drawn =
+                silent().isEmpty()
+                        && founders.size() == rules.size()
+                        && founders.getFirst().equals(self)
+                        && first.size() == withData.size()
+                        && first.size() < 2;
+        return drawn && hold(BootstrapRecord.draw(rules, founders, first), self.voter());
+    }
+
+    /** Whether this node's data would be in no shard of that charter's cluster. */
+    private boolean hides(BootstrapRecord bootstrapRecord) {
+        return withData.contains(self.voter()) && !bootstrapRecord.beginsWith(self.voter());
+    }
+
+    private static String hasItsOwn(BootstrapRecord bootstrapRecord) {
+        return "this node has data of its own, from when it ran alone, and the cluster "
+                + bootstrapRecord.cluster()
+                + " has begun without it: start this node with an empty node.dataDir"
+                + TO_KEEP_IT;
+    }
+
+    /** Another node's charter comes to this one, which has none. */
+    private boolean take(BootstrapRecord theirs, BootstrapStatus other) {
+        String mismatch = rules.mismatch(theirs);
+        if (other.founded()) {
+            refusal = theirs.isFounder(self.voter()) ? LOST : mismatch;
+            if (refusal == null && hides(theirs)) {
+                refusal = hasItsOwn(theirs);
+            }
+            return refusal == null && keep(theirs, true);
+        }
+        if (mismatch == null && !theirs.isFounder(self.voter())) {
+            mismatch = "others found the cluster, this node joins it then";
+        }
+        if (mismatch == null && !rules.areThoseOf(theirs)) {
+            mismatch =
+                    "it has other founders or replicas than this node is configured for:"
+                            + " make cluster.size and cluster.replicas the same on all nodes";
+        }
+        if (mismatch != null) {
+            complain(other.from(), mismatch);
+            return false;
+        }
+        if (hides(theirs)) {
+            refusal =
+                    "this node has data of its own, from when it ran alone, and "
+                            + other.from().node()
+                            + " founds the cluster without it, as releases before this one do."
+                            + " Nothing is stored yet: stop all nodes, remove the data directories"
+                            + " of the others, and start all with this release";
+            return false;
+        }
+        return hold(theirs, other.from());
+    }
+
+    /** Another node has another charter than this one. */
+    private boolean differ(BootstrapRecord mine, BootstrapRecord theirs, BootstrapStatus other) {
+        if (status.founded() && other.founded()) {
+            complain(
+                    other.from(),
+                    "it belongs to another cluster of this name: stop the nodes of one of them, and"
+                            + " give it another cluster.name");
+            return true;
+        }
+        if (status.founded()) {
+            return false; // it gives its own up when it hears of this one
+        }
+        if (!other.founded()) {
+            if (mine.isFounder(other.from())) {
+                complain(
+                        other.from(),
+                        "two foundings met and neither can complete; nothing is stored yet: stop"
+                                + " the nodes, remove their data directories and start again");
+            }
+            return false;
+        }
+        // A founder of both has theirs, so this node's own can never be in force.
+        if (mine.sharesFounderWith(theirs) && !theirs.isFounder(self.voter())) {
+            refusal = hides(theirs) ? hasItsOwn(theirs) : rules.mismatch(theirs);
+            return refusal == null && keep(theirs, true);
+        }
+        refusal =
+                "%s belongs to a cluster of the name %s that this node did not found: stop this"
+                                .formatted(other.from(), rules.cluster())
+                        + " node, and remove its data directory if it is to join that cluster";
+        return true;
+    }
+
+    /** Keeps a charter that this node founds. */
+    private boolean hold(BootstrapRecord bootstrapRecord, Voter from) {
+        keep(bootstrapRecord, false);
+        holders.add(self.voter());
+        if (bootstrapRecord.isFounder(from)) {
+            holders.add(from);
+        }
+        founded(bootstrapRecord, false);
+        return true;
+    }
+
+    private boolean founded(BootstrapRecord bootstrapRecord, boolean known) {
+        boolean all =
+                bootstrapRecord.founders().stream()
+                        .map(NodePlacement::voter)
+                        .allMatch(holders::contains);
+        return !status.founded() && (known || all) && keep(bootstrapRecord, true);
+    }
+
+    private boolean keep(BootstrapRecord bootstrapRecord, boolean founded) {
+        BootstrapStatus next = new BootstrapStatus(self.voter(), bootstrapRecord, founded);
+        store.hold(next);
+        status = next;
+        complaints.clear();
+        blank.clear();
+        return true;
+    }
+
+    private boolean isVisible(Voter voter) {
+        NodePlacement placement = visible.get(voter.node());
+        return placement != null && placement.voter().equals(voter);
+    }
+
+    private void complain(Voter from, String reason) {
+        if (isVisible(from)) {
+            complaints.put(from.node(), from.node() + " has a charter: " + reason);
+        }
+    }
+
+    /** Who is to be seen and has not said that it has no charter. */
+    private List<NodePlacement> silent() {
+        return visible.values().stream()
+                .filter(placement -> !placement.equals(self) && !blank.contains(placement.voter()))
+                .toList();
+    }
+
+    /** What others have in the way comes first. */
+    private String reason(String otherwise) {
+        return complaints.isEmpty() ? otherwise : String.join("; ", complaints.values());
+    }
+}

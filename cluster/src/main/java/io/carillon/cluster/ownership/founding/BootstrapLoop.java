@@ -1,0 +1,115 @@
+package io.carillon.cluster.ownership.founding;
+
+import io.carillon.cluster.ownership.NodePlacement;
+import io.carillon.loop.Loop;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives a node's {@link Bootstrap}: tells its standing every second until the cluster is founded,
+ * afterwards to whoever is behind, and logs what it waits for whenever that changes. On its loop.
+ */
+public final class BootstrapLoop {
+    private static final Logger LOG =
+            LoggerFactory.getLogger("io.carillon.cluster.ownership.founding");
+    private static final long ROUND_MILLIS = 1_000;
+
+    private final Bootstrap bootstrap;
+    private final Loop loop;
+    private final Consumer<BootstrapStatus> peers;
+    private final CompletableFuture<BootstrapRecord> founded = new CompletableFuture<>();
+    private String lastReason = "";
+    private List<String> lastComplaints = List.of();
+
+    /**
+     * Rounds that are to be started.
+     *
+     * @param peers tells all other members; called on the loop, must not block, may lose it
+     */
+    public BootstrapLoop(Bootstrap bootstrap, Loop loop, Consumer<BootstrapStatus> peers) {
+        this.bootstrap = bootstrap;
+        this.loop = loop;
+        this.peers = peers;
+    }
+
+    /**
+     * Begins. The result completes on the loop: with the charter in force, or, if this node can't
+     * be of this cluster, with an {@link IllegalStateException} whose message says what to do.
+     */
+    public CompletableFuture<BootstrapRecord> start() {
+        loop.assertInside();
+        round();
+        return founded;
+    }
+
+    /** What a health check says. */
+    public BootstrapState state() {
+        loop.assertInside();
+        return bootstrap.state();
+    }
+
+    /** These are the members of the cluster now. */
+    public void members(Collection<NodePlacement> members) {
+        loop.assertInside();
+        tellIf(bootstrap.see(members));
+    }
+
+    /** A member can be reached from now on: it is told at once. */
+    public void reached() {
+        loop.assertInside();
+        tellIf(true);
+    }
+
+    /** A member told its standing. */
+    public void hear(BootstrapStatus status) {
+        loop.assertInside();
+        tellIf(bootstrap.hear(status));
+    }
+
+    private void round() {
+        if (!founded.isDone()) {
+            tellIf(true);
+            loop.schedule(ROUND_MILLIS, this::round);
+        }
+    }
+
+    private void tellIf(boolean due) {
+        if (due) {
+            peers.accept(bootstrap.status());
+        }
+        conclude();
+    }
+
+    private void conclude() {
+        if (!bootstrap.complaints().equals(lastComplaints)) {
+            lastComplaints = bootstrap.complaints();
+            lastComplaints.forEach(LOG::warn);
+        }
+        if (founded.isDone()) {
+            return;
+        }
+        switch (bootstrap.state()) {
+            case BootstrapState.Founded(BootstrapRecord bootstrapRecord) -> {
+                LOG.info(
+                        "the cluster {} is founded, {}",
+                        bootstrapRecord.cluster(),
+                        bootstrapRecord.id());
+                founded.complete(bootstrapRecord);
+            }
+            case BootstrapState.Refused(String reason) -> {
+                LOG.error("this node can't be of the cluster: {}", reason);
+                founded.completeExceptionally(new IllegalStateException(reason));
+            }
+            case BootstrapState.Waiting(String reason) -> {
+                if (!reason.equals(lastReason)) {
+                    lastReason = reason;
+                    LOG.info("{}", reason);
+                }
+            }
+        }
+    }
+}

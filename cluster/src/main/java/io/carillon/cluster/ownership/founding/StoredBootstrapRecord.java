@@ -1,0 +1,54 @@
+package io.carillon.cluster.ownership.founding;
+
+import io.carillon.storage.Batch;
+import io.carillon.storage.Space;
+import io.carillon.storage.StorageException;
+import io.carillon.storage.Store;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** The charter in the node's store: one key of a space that others may use, too. */
+public final class StoredBootstrapRecord implements BootstrapStore {
+    private static final byte[] KEY = "charter".getBytes(StandardCharsets.US_ASCII);
+
+    private final Store store;
+    private final Space space;
+
+    public StoredBootstrapRecord(Store store, Space space) {
+        this.store = store;
+        this.space = space;
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * @throws StorageException if it can't be read: a node must not found as if it had none
+     */
+    @Override
+    public @Nullable BootstrapStatus held() {
+        byte[] bytes = store.get(space, KEY);
+        try {
+            return bytes == null ? null : BootstrapCodec.decode(bytes);
+        } catch (IllegalArgumentException e) {
+            throw new StorageException(
+                    "the charter of the cluster can't be read: "
+                            + e.getMessage()
+                            + "; start the release that wrote it, or restore the data directory",
+                    e);
+        }
+    }
+
+    /** The node is of no cluster any more, once that is written. */
+    public void forget(Batch batch) {
+        batch.delete(space, KEY);
+    }
+
+    @Override
+    public void hold(BootstrapStatus status) {
+        try (Batch batch = store.newBatch()) {
+            batch.put(space, KEY, BootstrapCodec.encode(status));
+            store.write(batch);
+        }
+        store.sync();
+    }
+}

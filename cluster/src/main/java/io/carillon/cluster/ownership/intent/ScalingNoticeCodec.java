@@ -1,0 +1,68 @@
+package io.carillon.cluster.ownership.intent;
+
+import io.carillon.cluster.NodeId;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.Set;
+
+/** A {@link ScalingNotice} as bytes, with a version in front, between nodes. */
+public final class ScalingNoticeCodec {
+    private static final byte VERSION = 3;
+
+    private ScalingNoticeCodec() {}
+
+    public static byte[] encode(ScalingNotice notice) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
+        DataOutputStream out = new DataOutputStream(bytes);
+        try {
+            out.writeByte(VERSION);
+            out.writeBoolean(notice.asked().leaves());
+            write(out, notice.asked().gone());
+            out.writeBoolean(notice.drained());
+            write(out, notice.left());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // not in memory
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void write(DataOutputStream out, Set<NodeId> nodes) throws IOException {
+        out.writeByte(nodes.size());
+        for (NodeId node : nodes) {
+            out.writeUTF(node.name());
+        }
+    }
+
+    /**
+     * Reads what {@link #encode} made.
+     *
+     * @throws IllegalArgumentException if it is damaged or of a version that this release lacks
+     */
+    public static ScalingNotice decode(byte[] bytes) {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+        try {
+            int version = in.readByte();
+            if (version != VERSION) {
+                throw new IllegalArgumentException(
+                        "a notice of version " + version + "; this release reads " + VERSION);
+            }
+            ScalingRequest asked = new ScalingRequest(in.readBoolean(), read(in));
+            return new ScalingNotice(asked, in.readBoolean(), read(in));
+        } catch (IOException e) {
+            throw new IllegalArgumentException("a notice that ends early", e);
+        }
+    }
+
+    private static Set<NodeId> read(DataInputStream in) throws IOException {
+        Set<NodeId> nodes = new HashSet<>();
+        for (int left = in.readUnsignedByte(); left > 0; left--) {
+            nodes.add(new NodeId(in.readUTF()));
+        }
+        return nodes;
+    }
+}

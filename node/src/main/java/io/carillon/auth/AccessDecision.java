@@ -1,0 +1,14 @@
+package io.carillon.auth;
+
+/**
+ * What somebody may do, for those who ask why.
+ *
+ * @param by what decides, such as {@code acl.yaml:12: allow publish plant/#}; empty where there are
+ *     no rules
+ */
+public record AccessDecision(boolean allowed, String by) {
+    /** What decides, as the end of a sentence: with a space before it, or nothing. */
+    public String inBrackets() {
+        return by.isEmpty() ? "" : " (" + by + ")";
+    }
+}

@@ -1,0 +1,29 @@
+package io.carillon.auth;
+
+import io.carillon.loop.AnyThread;
+import java.net.SocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/** Who is not let in, whatever it proves. Called on event loops: answers at once, from memory. */
+@AnyThread
+public interface BanCheck {
+    /** Why a client is not let in, for the log; null if it may prove who it is. */
+    @Nullable String ofClient(String clientId, SocketAddress address);
+
+    /** Why a user is not let in, for the log; null if it is. */
+    @Nullable String ofUser(String userName);
+
+    /** Nobody. */
+    BanCheck NONE =
+            new BanCheck() {
+                @Override
+                public @Nullable String ofClient(String clientId, SocketAddress address) {
+                    return null;
+                }
+
+                @Override
+                public @Nullable String ofUser(String userName) {
+                    return null;
+                }
+            };
+}

@@ -1,0 +1,108 @@
+package io.carillon.bridge;
+
+import io.carillon.api.text.TextFile;
+import io.carillon.config.BindAddress;
+import io.carillon.config.BridgeRemoteConfig;
+import io.carillon.config.BridgeTlsConfig;
+import io.carillon.pem.CertificateFile;
+import io.carillon.pem.TlsIdentity;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one try to connect to the other broker needs. All of it is looked up and read anew for each
+ * try, so that a new address, certificate or token is taken up without a restart.
+ *
+ * @param remote as configured, for the log
+ */
+record ConnectAttempt(
+        BindAddress remote,
+        InetSocketAddress address,
+        byte @Nullable [] password,
+        @Nullable SslContext tls) {
+
+    /**
+     * Looks the address up and reads the files; blocks on both.
+     *
+     * @throws IOException if one of them fails, with the cause
+     */
+    static ConnectAttempt prepare(BridgeRemoteConfig config, BindAddress remote)
+            throws IOException {
+        InetSocketAddress address = remote.toSocketAddress();
+        if (address.isUnresolved()) {
+            throw new IOException("the host " + remote.host() + " has no address");
+        }
+        Optional<Path> file = config.passwordFile();
+        byte[] password = file.isPresent() ? secret(file.get()) : null;
+        return new ConnectAttempt(
+                remote,
+                address,
+                password,
+                config.tls().isPresent() ? context(config.tls().get()) : null);
+    }
+
+    /** What a file holds, without the end of its line. */
+    private static byte[] secret(Path file) throws IOException {
+        try {
+            return TextFile.secret(Files.readAllBytes(file));
+        } catch (CharacterCodingException e) {
+            throw new IOException("the password file " + file + " " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new IOException("the password file " + file + " can't be read: " + e, e);
+        }
+    }
+
+    private static SslContext context(BridgeTlsConfig config) throws IOException {
+        SslContextBuilder builder =
+                SslContextBuilder.forClient()
+                        .sslProvider(
+                                OpenSsl.isAvailable()
+                                        ? SslProvider.OPENSSL_REFCNT
+                                        : SslProvider.JDK)
+                        .protocols("TLSv1.2", "TLSv1.3")
+                        .endpointIdentificationAlgorithm(config.verifyHost() ? "HTTPS" : null);
+        if (config.ca().isPresent()) {
+            builder.trustManager(CertificateFile.read(config.ca().get()));
+        }
+        if (config.certificate().isPresent() && config.privateKey().isPresent()) {
+            TlsIdentity own =
+                    TlsIdentity.read(
+                            config.certificate().get(),
+                            config.privateKey().get(),
+                            config.privateKeyPassword());
+            builder.keyManager(own.key(), own.chain());
+        }
+        try {
+            return builder.build();
+        } catch (IllegalArgumentException e) {
+            throw new IOException("its TLS files are no good: " + e.getMessage(), e);
+        }
+    }
+
+    /** TLS of the connection, or null for none. */
+    @Nullable SslHandler newTls(ByteBufAllocator allocator) {
+        return tls == null ? null : tls.newHandler(allocator, remote.host(), address.getPort());
+    }
+
+    /** Lets go of the TLS library's memory; a connection keeps what it needs. */
+    void release() {
+        ReferenceCountUtil.release(tls);
+    }
+
+    @Override
+    public String toString() {
+        return remote.toString(); // without the password
+    }
+}

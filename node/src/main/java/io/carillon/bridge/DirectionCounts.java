@@ -1,0 +1,18 @@
+package io.carillon.bridge;
+
+import io.carillon.loop.AnyThread;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * What went one way over a bridge.
+ *
+ * @param passed messages that the other broker has, at QoS 0 those that were sent to it
+ * @param refused that the broker which should get them does not take, or that are too large for it
+ * @param loops that had passed the bridge before
+ */
+@AnyThread
+public record DirectionCounts(LongAdder passed, LongAdder refused, LongAdder loops) {
+    DirectionCounts() {
+        this(new LongAdder(), new LongAdder(), new LongAdder());
+    }
+}

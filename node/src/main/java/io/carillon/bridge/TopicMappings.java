@@ -1,0 +1,83 @@
+package io.carillon.bridge;
+
+import io.carillon.config.BridgeTopic;
+import io.carillon.mqtt.packet.ConnackProperties;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.mqtt.packet.UserProperties;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What a bridge passes one way, as subscriptions and as names. */
+record TopicMappings(List<Passage> all) {
+    /**
+     * The packet identifier of SUBSCRIBE and UNSUBSCRIBE, which no message has but one in 65,535.
+     */
+    static final int PACKET_ID = 65_535;
+
+    /** A rule and the highest QoS by it. */
+    record Passage(TopicMap.Rule rule, QoS qos) {}
+
+    /** From this broker to the other one. */
+    static TopicMappings out(List<BridgeTopic> topics) {
+        List<Passage> all = new ArrayList<>();
+        for (BridgeTopic topic : topics) {
+            if (topic.isOut()) {
+                all.add(passage(topic, topic.localPrefix(), topic.remotePrefix()));
+            }
+        }
+        return new TopicMappings(all);
+    }
+
+    /** From the other broker to this one. */
+    static TopicMappings in(List<BridgeTopic> topics) {
+        List<Passage> all = new ArrayList<>();
+        for (BridgeTopic topic : topics) {
+            if (topic.isIn()) {
+                all.add(passage(topic, topic.remotePrefix(), topic.localPrefix()));
+            }
+        }
+        return new TopicMappings(all);
+    }
+
+    private static Passage passage(BridgeTopic topic, String here, String there) {
+        return new Passage(
+                new TopicMap.Rule(here + topic.pattern(), here, there), QoS.of(topic.qos()));
+    }
+
+    List<TopicMap.Rule> rules() {
+        return all.stream().map(Passage::rule).toList();
+    }
+
+    /** The filters to subscribe to. */
+    Set<String> filters() {
+        Set<String> filters = new TreeSet<>();
+        all.forEach(each -> filters.add(each.rule().filter()));
+        return filters;
+    }
+
+    /** Subscribes a client of the sending broker; its own messages don't come back. */
+    void subscribe(MqttClient client, RetainHandling retained) {
+        if (!all.isEmpty()) {
+            client.write(
+                    new Subscribe(
+                            PACKET_ID,
+                            all.stream()
+                                    .map(each -> request(each, client.server(), retained))
+                                    .toList(),
+                            0,
+                            UserProperties.NONE));
+        }
+    }
+
+    private static Subscribe.Request request(
+            Passage passage, ConnackProperties server, RetainHandling retained) {
+        QoS qos = passage.qos().min(server.maximumQos());
+        return new Subscribe.Request(
+                passage.rule().filter(), new SubscriptionOptions(qos, true, true, retained));
+    }
+}

@@ -1,0 +1,100 @@
+package io.carillon.net;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.lane.EventLoopDelivery;
+import io.carillon.net.listen.CertificateRevoked;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's connection as Netty sees it: hands what happens to the channel to a {@link
+ * ClientConnection}, once the channel is up.
+ */
+@OnEventLoop
+public final class ConnectionHandler extends ChannelInboundHandlerAdapter {
+    private final Broker broker;
+    private final ListenerInfo listener;
+    private final OpenConnections open;
+    private @Nullable ClientConnection connection;
+
+    ConnectionHandler(Broker broker, ListenerInfo listener, OpenConnections open) {
+        this.broker = broker;
+        this.listener = listener;
+        this.open = open;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        // Behind a WebSocket handshake the channel is active long since.
+        if (context.channel().isActive()) {
+            open(context);
+        }
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        open(context);
+        context.fireChannelActive();
+    }
+
+    private void open(ChannelHandlerContext context) {
+        if (connection == null) {
+            EventLoopDelivery lane = broker.lanes().of((EventLoop) context.executor());
+            ClientConnection opened = new ClientConnection(broker, listener, lane, context, open);
+            connection = opened;
+            opened.opened();
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        if (connection == null) {
+            bytes.release();
+        } else {
+            connection.received(bytes);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (connection != null) {
+            connection.turnEnded();
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (connection != null) {
+            connection.writabilityChanged();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (connection != null && event instanceof CertificateRevoked(String subject)) {
+            connection.expel(
+                    ReasonCode.NOT_AUTHORIZED, "the certificate of " + subject + " was revoked");
+        }
+        context.fireUserEventTriggered(event);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        if (connection != null) {
+            connection.lost("the client closed the connection");
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (connection != null) {
+            connection.lost(String.valueOf(cause.getMessage()));
+        }
+        var _ = context.close();
+    }
+}

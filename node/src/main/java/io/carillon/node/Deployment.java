@@ -1,0 +1,117 @@
+package io.carillon.node;
+
+import io.carillon.admin.OtherNodes;
+import io.carillon.admin.Steering;
+import io.carillon.ban.Bans;
+import io.carillon.cluster.replication.LogStats;
+import io.carillon.cluster.replication.ReplicatedLog;
+import io.carillon.delivery.Router;
+import io.carillon.delivery.ShardDelivery;
+import io.carillon.metrics.BrokerMetrics;
+import io.carillon.metrics.Table;
+import io.carillon.net.MessageRouter;
+import io.carillon.net.RouteBarrier;
+import io.carillon.record.ShardRecord;
+import io.carillon.shard.DeliveryLoop;
+import io.carillon.shard.RetainedSource;
+import io.carillon.shard.RouteAnnouncer;
+import io.carillon.shard.SessionOwner;
+import io.carillon.shard.ShardRouter;
+import io.carillon.shard.Shards;
+import io.carillon.storage.StoreView;
+import io.carillon.topic.TopicTrie;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What a node stands on: itself alone, or the cluster that it is part of. */
+sealed interface Deployment extends AutoCloseable permits Standalone, Clustered {
+    /** Makes records durable; started. */
+    ReplicatedLog<ShardRecord> log();
+
+    LogStats logStats();
+
+    /** Adds where the cluster's numbers are read. */
+    void count(BrokerMetrics.Builder metrics);
+
+    /** The cluster's numbers of which there are several. */
+    List<Table> tables();
+
+    /** Has all nodes know the same bans; before {@link #join}. */
+    void share(Bans bans);
+
+    /** The other nodes, as the admin API asks them. */
+    OtherNodes others();
+
+    /** Steers the node among the others, for the admin API. */
+    Steering steering(Shards shards);
+
+    /** What the leader of a shard reads; on the shard's loop. */
+    StoreView view(int shard);
+
+    TopicTrie trie();
+
+    RouteAnnouncer routeAnnouncer();
+
+    /** What SUBACKs of transient sessions wait for. */
+    RouteBarrier routes();
+
+    /** The retained messages of all shards, or null if this node leads all. */
+    @Nullable RetainedSource retained(Supplier<Shards> shards);
+
+    /** The retained messages of all shards, of which this node's are given. */
+    default RetainedSource retainedOr(Shards shards) {
+        RetainedSource elsewhere = retained(() -> shards);
+        return elsewhere == null ? shards : elsewhere;
+    }
+
+    /** The event loops, as publications go to them. */
+    List<? extends DeliveryLoop> lanes(List<? extends DeliveryLoop> eventLoops);
+
+    /**
+     * The ways of publications that leave their event loop.
+     *
+     * @param eventLoops those of {@link #lanes}
+     * @param publisher the router; asked for later
+     */
+    ShardDelivery shardDelivery(
+            Shards shards, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher)
+            throws StartException;
+
+    /** What shards publish goes through, to the router. Once. */
+    ShardRouter shardRouter(Router router);
+
+    /** What connections publish goes through, to the router; after {@link #shardRouter}. */
+    MessageRouter messages(Router router);
+
+    /** The sessions as connections find them; after {@link #shardDelivery}. */
+    SessionOwner sessions(Shards shards);
+
+    /** How long a new leader waits for connections of the last one to announce themselves. */
+    long reattachMillis();
+
+    /** Opens the shards, now or when the cluster lets them; after {@link #shardDelivery}. */
+    void open(Shards shards) throws StartException;
+
+    /**
+     * Meets the other nodes.
+     *
+     * @param parting told, perhaps again and again, when clients have to go, why and how many
+     * @param missed told when transient subscribers may have missed messages
+     */
+    void join(ObjIntConsumer<String> parting, Runnable missed) throws StartException;
+
+    /** Completes once clients are served, or fails with the reason why they won't be. */
+    CompletableFuture<Void> serving();
+
+    /** Completes with a reason if the node has to stop. */
+    CompletableFuture<String> over();
+
+    /** Hands on what the node leads. Blocks. */
+    void drain();
+
+    @Override
+    void close();
+}

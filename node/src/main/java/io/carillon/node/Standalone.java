@@ -1,0 +1,194 @@
+package io.carillon.node;
+
+import io.carillon.admin.OtherNodes;
+import io.carillon.admin.Steering;
+import io.carillon.ban.Bans;
+import io.carillon.cluster.ownership.founding.BootstrapStatus;
+import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
+import io.carillon.cluster.replication.LocalLog;
+import io.carillon.cluster.replication.LocalLogSettings;
+import io.carillon.cluster.replication.LogStats;
+import io.carillon.cluster.replication.ReplicatedLog;
+import io.carillon.delivery.LocalShardDelivery;
+import io.carillon.delivery.Router;
+import io.carillon.delivery.ShardDelivery;
+import io.carillon.metrics.BrokerMetrics;
+import io.carillon.metrics.Table;
+import io.carillon.net.MessageRouter;
+import io.carillon.net.RouteBarrier;
+import io.carillon.node.cluster.ClusterCore;
+import io.carillon.record.ShardRecord;
+import io.carillon.shard.DeliveryLoop;
+import io.carillon.shard.RetainedSource;
+import io.carillon.shard.RouteAnnouncer;
+import io.carillon.shard.SessionOwner;
+import io.carillon.shard.ShardRouter;
+import io.carillon.shard.Shards;
+import io.carillon.storage.Store;
+import io.carillon.storage.StoreView;
+import io.carillon.topic.TopicTrie;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A node without others: it leads all shards, and its disk is all there is. */
+final class Standalone implements Deployment {
+    private final String self;
+    private final Store store;
+    private final LocalLog<ShardRecord> log;
+    private final TopicTrie trie = new TopicTrie();
+
+    Standalone(String self, Store store, LocalLogSettings settings) {
+        this.self = self;
+        this.store = store;
+        this.log = LocalLog.start(store, settings);
+    }
+
+    /**
+     * What a node of a cluster acknowledged alone, the others would never get.
+     *
+     * @throws StartException if the data is that of one
+     */
+    static void requireOwnData(Store store, Path dataDir) throws StartException {
+        BootstrapStatus held = new StoredBootstrapRecord(store, ClusterCore.SPACE).held();
+        if (held != null) {
+            throw new StartException(
+                    "node.dataDir "
+                            + dataDir
+                            + " is that of "
+                            + held.from().node()
+                            + ", a node of a cluster, and cluster.enabled is false: set it to true."
+                            + " Only if the node is to leave its cluster for good, see what"
+                            + " --make-standalone says");
+        }
+    }
+
+    @Override
+    public ReplicatedLog<ShardRecord> log() {
+        return log;
+    }
+
+    @Override
+    public LogStats logStats() {
+        return log.stats();
+    }
+
+    @Override
+    public void share(Bans bans) {
+        // There is nobody else.
+    }
+
+    @Override
+    public OtherNodes others() {
+        return OtherNodes.NONE;
+    }
+
+    @Override
+    public Steering steering(Shards shards) {
+        return new StandaloneControl(self, shards);
+    }
+
+    @Override
+    public StoreView view(int shard) {
+        return store;
+    }
+
+    @Override
+    public TopicTrie trie() {
+        return trie;
+    }
+
+    @Override
+    public void count(BrokerMetrics.Builder metrics) {}
+
+    @Override
+    public List<Table> tables() {
+        return List.of();
+    }
+
+    @Override
+    public RouteAnnouncer routeAnnouncer() {
+        return RouteAnnouncer.NONE;
+    }
+
+    @Override
+    public RouteBarrier routes() {
+        return RouteBarrier.ALONE;
+    }
+
+    @Override
+    public @Nullable RetainedSource retained(Supplier<Shards> shards) {
+        return null;
+    }
+
+    @Override
+    public List<? extends DeliveryLoop> lanes(List<? extends DeliveryLoop> eventLoops) {
+        return eventLoops;
+    }
+
+    @Override
+    public ShardDelivery shardDelivery(
+            Shards shards,
+            List<? extends DeliveryLoop> eventLoops,
+            Supplier<ShardRouter> publisher) {
+        return new LocalShardDelivery(eventLoops.size(), shards);
+    }
+
+    @Override
+    public ShardRouter shardRouter(Router router) {
+        return router;
+    }
+
+    @Override
+    public MessageRouter messages(Router router) {
+        return new RouterPort(router);
+    }
+
+    @Override
+    public SessionOwner sessions(Shards shards) {
+        return new ShardSessions(shards);
+    }
+
+    @Override
+    public long reattachMillis() {
+        return 0;
+    }
+
+    @Override
+    public void open(Shards shards) {
+        try {
+            shards.open().join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException cause) {
+                throw cause;
+            }
+            throw e;
+        }
+        shards.begin();
+    }
+
+    @Override
+    public void join(ObjIntConsumer<String> parting, Runnable missed) {}
+
+    @Override
+    public CompletableFuture<Void> serving() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<String> over() {
+        return new CompletableFuture<>();
+    }
+
+    @Override
+    public void drain() {}
+
+    @Override
+    public void close() {
+        log.close();
+    }
+}

@@ -1,0 +1,229 @@
+package io.carillon.node.cluster;
+
+import io.carillon.cluster.interest.Interest;
+import io.carillon.cluster.lease.Lease;
+import io.carillon.cluster.membership.Members;
+import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.route.Routes;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks whether this node may serve, and lets clients in or sends them away by that. Time is
+ * counted in looks: a process that stood still hears of the others before it judges. On the cluster
+ * loop.
+ */
+final class ReadinessMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+    private static final long LOOK_MILLIS = 200;
+
+    /** How many clients go at a look when the majority is lost. */
+    private static final int SENT_AWAY_MAX = 1_000;
+
+    /** Clients of a drained node stay while it hands on its shards, but no longer than this. */
+    private static final long HAND_OVER_LOOKS_MAX = 5_000 / LOOK_MILLIS;
+
+    private static final String DRAINED = "this node is drained; use another one";
+
+    private final Loop loop;
+    private final Members members;
+    private final LeaderBook leaders;
+    private final Routes routes;
+    private final Serving serving;
+    private final Lease lease;
+    private final Runnable resumed;
+    private final Runnable held;
+    private final Consumer<@Nullable String> readiness;
+    private final ObjIntConsumer<String> parting;
+    private final long minorityLooksMax;
+    private final CompletableFuture<Void> joined;
+    private volatile @Nullable String waitsFor = "";
+    private long minorityLooks;
+    private @Nullable Scaling scaling;
+    private @Nullable Interest wants;
+
+    /** From when all is known until majority or lease are lost. */
+    private boolean letsIn;
+
+    /** Whether all leaders have said which connections are in still. */
+    private boolean settled;
+
+    /** How many clients go at a look since this node is drained; 0 if it is not. */
+    private int drainedAtOnce;
+
+    private long drainedLooks;
+
+    /** In which load balancers still send clients to this node, and it lets them in. */
+    private long delayedLooks;
+
+    private boolean stopped;
+
+    /**
+     * One that is to be started.
+     *
+     * @param lease resumed once it is known what everybody wants, and who is in elsewhere
+     * @param resumed run before it is held again
+     * @param held run, again and again, while it is held
+     * @param joined completed when the node is ready for the first time
+     */
+    ReadinessMonitor(
+            Loop loop,
+            ClusterServices services,
+            LeaderBook leaders,
+            Routes routes,
+            Serving serving,
+            Lease lease,
+            Runnable resumed,
+            Runnable held,
+            long minorityGraceMillis,
+            CompletableFuture<Void> joined) {
+        this.loop = loop;
+        this.members = services.members();
+        this.leaders = leaders;
+        this.routes = routes;
+        this.serving = serving;
+        this.lease = lease;
+        this.resumed = resumed;
+        this.held = held;
+        this.minorityLooksMax = minorityGraceMillis / LOOK_MILLIS;
+        this.readiness = services.readiness();
+        this.parting = services.parting();
+        this.joined = joined;
+    }
+
+    void start() {
+        look();
+    }
+
+    /** The cluster is founded, and this node's shards are being opened. */
+    void founded(Scaling scales, Interest sharing) {
+        scaling = scales;
+        wants = sharing;
+    }
+
+    /** Whether nothing was in the way at the last look. Any thread. */
+    boolean isReady() {
+        return waitsFor == null;
+    }
+
+    /**
+     * Says that this node is not ready; after a while lets nobody in and sends clients to other
+     * nodes, after what this node leads.
+     *
+     * @param clientsPerSecond how many; 0 to let them in again
+     */
+    void drain(int clientsPerSecond, long delayMillis) {
+        drainedAtOnce = (int) Math.ceilDiv(clientsPerSecond * LOOK_MILLIS, 1_000);
+        drainedLooks = 0;
+        delayedLooks = Math.ceilDiv(delayMillis, LOOK_MILLIS);
+    }
+
+    boolean isDrained() {
+        return drainedAtOnce > 0;
+    }
+
+    /** Clients are let in or not as at the last look. */
+    void stop() {
+        stopped = true;
+    }
+
+    private void look() {
+        if (stopped) {
+            return;
+        }
+        loop.schedule(LOOK_MILLIS, this::look);
+        boolean majority = members.hasMajority();
+        String drained = isDrained() ? DRAINED : null;
+        boolean turnsAway = !majority || isDrained() && ++drainedLooks > delayedLooks;
+        String obstacle = majority ? drained : "this node does not reach a majority of the cluster";
+        settled = serving.isSettled();
+        if (settled && wants != null && routes.firstUnknownShard() < 0 && wants.isCaughtUp()) {
+            lease.resume(resumed);
+        }
+        if (lease.isHeld()) {
+            held.run();
+        }
+        String missing = missing(obstacle);
+        letsIn = !turnsAway && lease.isHeld() && (letsIn || missing == null);
+        serving.obstacle(letsIn || missing == null ? null : obstacle(missing));
+        if (!Objects.equals(missing, waitsFor)) {
+            waitsFor = missing;
+            readiness.accept(missing);
+            if (missing != null) {
+                LOG.info("not ready: {}", missing);
+            } else {
+                LOG.info("ready: a majority is there, and all shards have leaders");
+                joined.complete(null);
+            }
+        }
+        sendAway(majority && lease.countsOnMajority());
+    }
+
+    private static Serving.Obstacle obstacle(String missing) {
+        return new Serving.Obstacle(
+                missing.equals(DRAINED)
+                        ? ReasonCode.USE_ANOTHER_SERVER
+                        : ReasonCode.SERVER_UNAVAILABLE,
+                missing);
+    }
+
+    private @Nullable String missing(@Nullable String obstacle) {
+        if (obstacle != null) {
+            return obstacle;
+        }
+        Scaling founded = scaling;
+        Interest sharing = wants;
+        return founded == null || sharing == null
+                ? "the cluster is not founded yet"
+                : unserved(founded, sharing);
+    }
+
+    private @Nullable String unserved(Scaling founded, Interest sharing) {
+        if (waitsFor == null && lease.isHeld()) {
+            // A node that comes is unknown to all others, and a shard's leader that is lost is
+            // missed by all: if that made them unready, clients would have nowhere to go.
+            return founded.unready(true);
+        }
+        int shard = leaders.firstWithoutLeader();
+        if (shard >= 0) {
+            return "no leader of shard " + shard + " is known";
+        }
+        int unknown = routes.firstUnknownShard();
+        if (unknown >= 0) {
+            return "nobody has said yet what the sessions of shard " + unknown + " want";
+        }
+        if (!sharing.isCaughtUp()) {
+            return "not all is known of what other nodes want";
+        }
+        return lease.isHeld() ? founded.unready(false) : unmet();
+    }
+
+    private String unmet() {
+        if (!settled) {
+            return "it is not known which clients of this node were let in elsewhere";
+        }
+        String nodes = lease.missing();
+        return nodes.isEmpty()
+                ? "other nodes may have given this one up"
+                : "it is not known whether these nodes count on this one: " + nodes;
+    }
+
+    private void sendAway(boolean majority) {
+        minorityLooks = majority || scaling == null ? 0 : minorityLooks + 1;
+        if (minorityLooks > minorityLooksMax) {
+            parting.accept(
+                    "this node has lost the majority of the cluster; use another one",
+                    SENT_AWAY_MAX);
+        } else if (isDrained()
+                && drainedLooks > delayedLooks
+                && (!leaders.isLeading(members.self()) || drainedLooks > HAND_OVER_LOOKS_MAX)) {
+            parting.accept(DRAINED, drainedAtOnce);
+        }
+    }
+}

@@ -1,0 +1,290 @@
+package io.carillon.peers.publish;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.delivery.PublishReceipt;
+import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.peers.PeerMessage.Part;
+import io.carillon.peers.Peers;
+import io.carillon.peers.ShardLeaders;
+import io.carillon.shard.Publication;
+import io.carillon.shard.Receipt;
+import io.carillon.shard.ShardMessage;
+import io.carillon.shard.ShardMessage.Purpose;
+import io.carillon.shard.ShardRouter;
+import io.carillon.shard.Shards;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives errands to whoever takes them now: a shard of this node, or another node. What somebody
+ * waits for is kept until it is answered; what is not taken goes again, with all behind it, to
+ * whoever takes it then. On the cluster loop, but for the counters.
+ */
+final class DeliverySender {
+    private static final long RETRY_MILLIS = 100;
+
+    /** In place of a frame's number: it is with a shard of this node. */
+    private static final long HERE = -1;
+
+    private static final long NOWHERE = 0;
+
+    private final Loop loop;
+    private final Shards shards;
+    private final Peers peers;
+    private final Supplier<ShardRouter> publisher;
+
+    /** What this start of the node calls itself. */
+    private final long source;
+
+    private final DeliveryStreams ways = new DeliveryStreams();
+    private final Map<Long, OutgoingPublish> underWay = new HashMap<>();
+    private final AtomicLong bytes = new AtomicLong();
+    private final LongAdder sentAgain = new LongAdder();
+
+    /** Begins elsewhere at each start: a late answer to an earlier one must not fit. */
+    private long lastFrame;
+
+    private boolean retryComes;
+
+    DeliverySender(
+            Loop loop,
+            Shards shards,
+            Peers peers,
+            ShardLeaders leaders,
+            Supplier<ShardRouter> publisher,
+            long source) {
+        this.loop = loop;
+        this.shards = shards;
+        this.peers = peers;
+        this.publisher = publisher;
+        this.source = source;
+        this.lastFrame = source >>> 2;
+        for (int i = 0; i < leaders.count(); i++) {
+            ways.addShard(leaders.leader(i));
+        }
+        leaders.listen(this::leaderChanged);
+    }
+
+    /** Bytes of what is not answered yet. Any thread. */
+    long unansweredBytes() {
+        return bytes.get();
+    }
+
+    /** What was sent again since it had not been taken. Any thread. */
+    long sentAgain() {
+        return sentAgain.sum();
+    }
+
+    DeliveryStreams ways() {
+        return ways;
+    }
+
+    /**
+     * Takes it into the order of its way, and gives it at once if nothing stands before it.
+     *
+     * @param frames gets what is to be sent for it; see {@link #send}
+     * @return false if nobody takes it now and nobody waits for it: it is lost
+     */
+    boolean give(PendingDelivery delivery, List<OutgoingPublish> frames) {
+        NodeId taker = delivery.stream().open();
+        if (delivery.isAwaited()) {
+            bytes.addAndGet(delivery.bytes());
+            delivery.stream().add(delivery);
+        }
+        if (taker != null) {
+            place(delivery, taker, frames);
+        }
+        return taker != null || delivery.isAwaited();
+    }
+
+    private void place(PendingDelivery delivery, NodeId taker, List<OutgoingPublish> frames) {
+        if (taker.equals(peers.self())) {
+            giveHere(delivery);
+        } else {
+            outgoing(frames, taker, delivery.publication()).add(delivery);
+        }
+    }
+
+    private static OutgoingPublish outgoing(
+            List<OutgoingPublish> frames, NodeId to, Publication publication) {
+        for (OutgoingPublish each : frames) {
+            if (each.to().equals(to)) {
+                return each;
+            }
+        }
+        OutgoingPublish added = new OutgoingPublish(to, publication);
+        frames.add(added);
+        return added;
+    }
+
+    private void giveHere(PendingDelivery delivery) {
+        ShardMessage shardMessage = delivery.part().shardMessage(delivery.publication(), source);
+        delivery.given(HERE);
+        Receipt receipt =
+                delivery.isAwaited()
+                        ? outcome -> loop.execute(() -> answered(delivery, HERE, outcome))
+                        : null;
+        shards.give(delivery.stream().shard(), shardMessage, receipt);
+    }
+
+    void send(OutgoingPublish outgoing) {
+        if (!outgoing.isAwaited()) {
+            peers.tellOnce(outgoing.to(), outgoing.message(NOWHERE, source));
+            return;
+        }
+        long number = ++lastFrame;
+        outgoing.errands().forEach(each -> each.given(number));
+        if (peers.tell(outgoing.to(), outgoing.message(number, source))) {
+            underWay.put(number, outgoing);
+        } else {
+            returned(outgoing, number);
+        }
+    }
+
+    /** The node is not there, or takes no more. */
+    private void returned(OutgoingPublish outgoing, long number) {
+        for (PendingDelivery delivery : outgoing.errands()) {
+            answered(delivery, number, ReasonCode.USE_ANOTHER_SERVER);
+        }
+    }
+
+    /**
+     * Another node has answered a frame.
+     *
+     * @param elsewhere the parts that it did not take
+     */
+    void answered(long number, ReasonCode whole, List<Integer> elsewhere) {
+        OutgoingPublish outgoing = underWay.remove(number);
+        if (outgoing == null) {
+            return;
+        }
+        for (PendingDelivery delivery : outgoing.errands()) {
+            boolean here = !elsewhere.contains(delivery.stream().shard());
+            answered(delivery, number, here ? whole : ReasonCode.USE_ANOTHER_SERVER);
+        }
+    }
+
+    /**
+     * The node is gone, was started anew, or had taken this one for gone: what is not answered it
+     * may have or not, and will not answer.
+     */
+    void gone(NodeId node) {
+        Map<Long, OutgoingPublish> lost = new TreeMap<>(); // in the order of sending
+        underWay.forEach(
+                (number, outgoing) -> {
+                    if (outgoing.to().equals(node)) {
+                        lost.put(number, outgoing);
+                    }
+                });
+        underWay.keySet().removeAll(lost.keySet());
+        lost.forEach((number, outgoing) -> returned(outgoing, number));
+    }
+
+    private void answered(PendingDelivery delivery, long frame, ReasonCode outcome) {
+        if (!delivery.isIn(frame)) {
+            return; // it was given to another since
+        }
+        if (outcome == ReasonCode.USE_ANOTHER_SERVER) {
+            delivery.back();
+            delivery.stream().refuse();
+            retryLater();
+        } else if (forget(delivery)) {
+            delivery.done(outcome);
+        }
+    }
+
+    /** False if it was forgotten before. */
+    private boolean forget(PendingDelivery delivery) {
+        boolean was = delivery.stream().remove(delivery);
+        if (was) {
+            bytes.addAndGet(-delivery.bytes());
+        }
+        return was;
+    }
+
+    private void leaderChanged(int shard, @Nullable NodeId leader) {
+        DeliveryStream stream = ways.toShard(shard);
+        boolean wasHere = peers.self().equals(stream.leader());
+        stream.leader(leader);
+        if (wasHere) { // what the shard's loop has still to refuse comes back first
+            stream.hold();
+            shards.behind(shard, () -> loop.execute(() -> released(stream)));
+        } else {
+            giveAgain(stream);
+        }
+    }
+
+    private void released(DeliveryStream stream) {
+        stream.release();
+        giveAgain(stream);
+    }
+
+    /** All that is not answered, from the first on, if there is somebody to take it. */
+    private void giveAgain(DeliveryStream stream) {
+        for (PendingDelivery delivery : stream.unanswered()) {
+            NodeId taker = stream.open();
+            if (taker == null) {
+                return;
+            }
+            if (!delivery.stands()) {
+                forget(delivery);
+                delivery.done(ReasonCode.USE_ANOTHER_SERVER);
+                continue;
+            }
+            sentAgain.increment();
+            List<OutgoingPublish> frames = new ArrayList<>(1);
+            place(delivery, taker, frames);
+            frames.forEach(this::send);
+        }
+    }
+
+    /** Some found nobody to take them, though no other leader may be announced. */
+    private void retryLater() {
+        if (!retryComes) {
+            retryComes = true;
+            loop.schedule(RETRY_MILLIS, this::retry);
+        }
+    }
+
+    private void retry() {
+        retryComes = false;
+        for (DeliveryStream stream : ways.refused()) {
+            stream.tryAgain();
+            NodeId node = stream.leader();
+            if (stream.shard() == Part.TRANSIENTS && node != null && !peers.mayServe(node)) {
+                giveUp(stream);
+            } else {
+                giveAgain(stream);
+            }
+        }
+    }
+
+    /** The node is gone, and its transient sessions with it; shared ones may have other members. */
+    private void giveUp(DeliveryStream stream) {
+        for (PendingDelivery delivery : stream.unanswered()) {
+            forget(delivery);
+            Receipt share = delivery.share();
+            if (delivery.purpose() instanceof Purpose.Member(String filter, long _)
+                    && share != null
+                    && !delivery.mayHaveCome()) {
+                PublishReceipt parts = new PublishReceipt(share);
+                publisher
+                        .get()
+                        .redispatch(
+                                delivery.publication(), TopicFilter.of(filter), "", parts.share());
+                parts.seal();
+            } else {
+                delivery.done(ReasonCode.SUCCESS);
+            }
+        }
+    }
+}

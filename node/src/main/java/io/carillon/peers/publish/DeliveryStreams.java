@@ -1,0 +1,39 @@
+package io.carillon.peers.publish;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.peers.PeerMessage.Part;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All ways of a node: one to each shard, wherever that is led, and one to the transient subscribers
+ * of each other node. A node's way is kept when the node goes, for its numbers: bounded by the
+ * names of nodes. On the cluster loop.
+ */
+final class DeliveryStreams {
+    private final List<DeliveryStream> toShards = new ArrayList<>();
+    private final Map<NodeId, DeliveryStream> toNodes = new LinkedHashMap<>();
+
+    void addShard(@Nullable NodeId leader) {
+        toShards.add(new DeliveryStream(toShards.size(), leader));
+    }
+
+    DeliveryStream toShard(int shard) {
+        return toShards.get(shard);
+    }
+
+    DeliveryStream toNode(NodeId node) {
+        return toNodes.computeIfAbsent(node, to -> new DeliveryStream(Part.TRANSIENTS, to));
+    }
+
+    /** Those on which an errand was not taken. */
+    List<DeliveryStream> refused() {
+        List<DeliveryStream> refused = new ArrayList<>();
+        toShards.stream().filter(DeliveryStream::isRefused).forEach(refused::add);
+        toNodes.values().stream().filter(DeliveryStream::isRefused).forEach(refused::add);
+        return refused;
+    }
+}

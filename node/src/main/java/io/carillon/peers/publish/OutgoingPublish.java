@@ -1,0 +1,46 @@
+package io.carillon.peers.publish;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.peers.PeerMessage.Part;
+import io.carillon.peers.PeerMessage.Publishing;
+import io.carillon.shard.Publication;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A publication with all that one node is to do with it: it crosses once. On the cluster loop. */
+final class OutgoingPublish {
+    private final NodeId to;
+    private final Publication publication;
+    private final List<Part> parts = new ArrayList<>();
+    private final List<PendingDelivery> errands = new ArrayList<>();
+
+    OutgoingPublish(NodeId to, Publication publication) {
+        this.to = to;
+        this.publication = publication;
+    }
+
+    NodeId to() {
+        return to;
+    }
+
+    Publication publication() {
+        return publication;
+    }
+
+    void add(PendingDelivery delivery) {
+        errands.add(delivery);
+        parts.add(delivery.part());
+    }
+
+    boolean isAwaited() {
+        return errands.stream().anyMatch(PendingDelivery::isAwaited);
+    }
+
+    List<PendingDelivery> errands() {
+        return errands;
+    }
+
+    Publishing message(long number, long sender) {
+        return new Publishing(number, sender, publication, parts);
+    }
+}

@@ -1,0 +1,161 @@
+package io.carillon.peers.publish;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.delivery.PublishReceipt;
+import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.PeerMessage.Part;
+import io.carillon.peers.PeerMessage.Publishing;
+import io.carillon.peers.Peers;
+import io.carillon.shard.DeliveryLoop;
+import io.carillon.shard.Publication;
+import io.carillon.shard.Receipt;
+import io.carillon.shard.SequenceCheck;
+import io.carillon.shard.ShardMessage;
+import io.carillon.shard.ShardMessage.Purpose;
+import io.carillon.shard.Shards;
+import io.carillon.shard.StalePublishFilter;
+import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.LoopTargets;
+import io.carillon.topic.TopicTrie;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Hands out what other nodes send here, and answers once all of it is stored or handed over. The
+ * trie is asked again: the sender knows that somebody here wants it, and not who. On the cluster
+ * loop.
+ */
+public final class PeerPublishReceiver {
+    private final Loop loop;
+    private final DeliveryLoops lanes;
+    private final TopicTrie trie;
+    private final List<? extends DeliveryLoop> eventLoops;
+    private final Shards shards;
+    private final Answers answers;
+    private final MembersHere members;
+    private final Consumer<NodeId> retaining;
+    private final Gate gate;
+
+    /** What transient subscribers here were given of each sender. */
+    private final SequenceCheck sequenceCheck = new SequenceCheck();
+
+    private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
+
+    /**
+     * @param retaining told of each node that sends a retained message: who subscribes from now on
+     *     gets it neither from here nor, if it is still under way, from its shard
+     * @param gate what is for connections here passes it
+     */
+    public PeerPublishReceiver(
+            Loop loop,
+            DeliveryLoops lanes,
+            TopicTrie trie,
+            List<? extends DeliveryLoop> eventLoops,
+            Shards shards,
+            Peers peers,
+            MembersHere members,
+            Consumer<NodeId> retaining,
+            Gate gate) {
+        this.loop = loop;
+        this.lanes = lanes;
+        this.trie = trie;
+        this.eventLoops = eventLoops;
+        this.shards = shards;
+        this.answers = new Answers(loop, peers);
+        this.members = members;
+        this.retaining = retaining;
+        this.gate = gate;
+    }
+
+    /** What is for this node of a publication. */
+    public void received(NodeId from, Publishing publishing) {
+        loop.assertInside();
+        if (publishing.parts().stream().anyMatch(part -> part.shard() >= shards.count())) {
+            // None of it rather than some.
+            answer(from, publishing, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, Set.of());
+            return;
+        }
+        Set<Integer> elsewhere =
+                publishing.parts().isEmpty() ? Set.of() : ConcurrentHashMap.newKeySet();
+        PublishReceipt parts =
+                new PublishReceipt(outcome -> answer(from, publishing, outcome, elsewhere));
+        Publication publication = publishing.publication();
+        if (publication.retain() && publication.qos().acknowledged()) {
+            retaining.accept(from);
+        }
+        for (Part part : publishing.parts()) {
+            Receipt share = share(part.shard(), parts, elsewhere);
+            if (part.shard() == Part.TRANSIENTS) {
+                gate.pass(
+                        from,
+                        publication.message().bytes(),
+                        () -> toTransients(publication, part, publishing.sender(), share),
+                        () -> share.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR));
+            } else {
+                shards.give(
+                        part.shard(), part.shardMessage(publication, publishing.sender()), share);
+            }
+        }
+        parts.seal();
+    }
+
+    /** What comes again they have already: they are gone if this node was started anew. */
+    private void toTransients(Publication publication, Part part, long sender, Receipt share) {
+        ShardMessage.Order order = part.order(sender);
+        switch (order == null ? SequenceCheck.Place.NEXT : sequenceCheck.take(order)) {
+            case NEXT -> handOut(publication, part.purpose(), share);
+            case TAKEN -> share.done(ReasonCode.SUCCESS);
+            case BEHIND_A_GAP -> share.done(ReasonCode.USE_ANOTHER_SERVER);
+        }
+    }
+
+    private void handOut(Publication publication, Purpose purpose, Receipt share) {
+        switch (purpose) {
+            case Purpose.Matching _ -> {
+                boolean late = stalePublishFilter.is(publication);
+                if (!late) {
+                    handOut(publication);
+                }
+                share.done(late ? ReasonCode.SESSION_TAKEN_OVER : ReasonCode.SUCCESS);
+            }
+            case Purpose.Member member -> members.give(publication, member, share);
+            case Purpose.Retaining _ -> throw new IllegalArgumentException("only shards retain");
+        }
+    }
+
+    private void handOut(Publication publication) {
+        for (LoopTargets each : trie.match(publication.message().topic()).lanes()) {
+            if (lanes.kind(each.lane()) == DeliveryLoops.Kind.EVENT_LOOP) {
+                eventLoops.get(each.lane()).handOut(publication, each.targets(), null);
+            }
+        }
+    }
+
+    /** That a part is not taken is told by its number. */
+    private static Receipt share(int shard, PublishReceipt parts, Set<Integer> elsewhere) {
+        Receipt share = parts.share();
+        return outcome -> {
+            boolean here = outcome != ReasonCode.USE_ANOTHER_SERVER;
+            if (!here) {
+                elsewhere.add(shard);
+            }
+            share.done(here ? outcome : ReasonCode.SUCCESS);
+        };
+    }
+
+    /** All of it is stored or handed over, or can't be. Any thread. */
+    private void answer(
+            NodeId to, Publishing publishing, ReasonCode outcome, Set<Integer> elsewhere) {
+        if (publishing.receipt() == 0) {
+            return;
+        }
+        if (loop.isInside()) {
+            answers.add(to, publishing.receipt(), outcome, elsewhere);
+        } else {
+            loop.execute(() -> answers.add(to, publishing.receipt(), outcome, elsewhere));
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.carillon.peers.publish;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.PeerMessage.Part;
+import io.carillon.record.PublishSequence;
+import io.carillon.shard.Publication;
+import io.carillon.shard.Receipt;
+import io.carillon.shard.ShardMessage.Purpose;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a publication that one shard is to store, or one node to hand to its transient
+ * subscribers. On the cluster loop.
+ */
+final class PendingDelivery {
+    private static final int OVERHEAD_BYTES = 128;
+
+    private final Publication publication;
+    private final DeliveryStream stream;
+    private final Purpose purpose;
+    private final @Nullable Receipt share;
+
+    /** Its place on its way; 0 if it may be lost. */
+    private long number;
+
+    /** The frame that has it, or 0. */
+    private long frame;
+
+    private boolean given;
+
+    PendingDelivery(
+            Publication publication,
+            DeliveryStream stream,
+            Purpose purpose,
+            @Nullable Receipt share) {
+        this.publication = publication;
+        this.stream = stream;
+        this.purpose = purpose;
+        this.share = share;
+    }
+
+    DeliveryStream stream() {
+        return stream;
+    }
+
+    Purpose purpose() {
+        return purpose;
+    }
+
+    Publication publication() {
+        return publication;
+    }
+
+    /** True if somebody waits for it. */
+    boolean isAwaited() {
+        return share != null;
+    }
+
+    /**
+     * False if it is for transient subscribers and somebody else publishes it since: who subscribes
+     * after that is not to get it. Shards know what they have by its number.
+     */
+    boolean stands() {
+        return stream.shard() != Part.TRANSIENTS || share == null || share.stands();
+    }
+
+    int bytes() {
+        return OVERHEAD_BYTES + publication.message().bytes();
+    }
+
+    long number() {
+        return number;
+    }
+
+    void number(long place) {
+        number = place;
+    }
+
+    /** What is sent. */
+    Part part() {
+        return new Part(stream.shard(), purpose, number, stream.first(), given);
+    }
+
+    void given(long inFrame) {
+        given = true;
+        frame = inFrame;
+    }
+
+    /** Nobody has it; somebody may have had it. */
+    void back() {
+        frame = 0;
+    }
+
+    boolean isIn(long candidate) {
+        return frame == candidate;
+    }
+
+    /**
+     * True if a transient member may have got it, which nobody else may get then [MQTT-4.8.2-5].
+     */
+    boolean mayHaveCome() {
+        PublishSequence sequence = publication.sequence();
+        return publication.qos() == QoS.EXACTLY_ONCE
+                && (given || sequence != null && sequence.repeat());
+    }
+
+    @Nullable Receipt share() {
+        return share;
+    }
+
+    void done(ReasonCode outcome) {
+        if (share != null) {
+            share.done(outcome);
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package io.carillon.peers.session;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.loop.Loop;
+import io.carillon.peers.Peers;
+import io.carillon.peers.ShardLeaders;
+import io.carillon.shard.Attached;
+import io.carillon.shard.Shards;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ties of this node's connections: each has one to whoever leads its shard, or waits for a
+ * leader; and when there is another one, it announces itself there. On the cluster loop.
+ */
+final class LeaderLinks {
+    private static final long RETRY_MILLIS = 200;
+
+    private final Peers peers;
+    private final ShardLeaders leaders;
+    private final Shards shards;
+    private final Loop loop;
+    private final LocalLeaderLink.Listener listener;
+    private final Connections connections;
+
+    /** Those without a tie. */
+    private final Set<Connection> waiting = new LinkedHashSet<>();
+
+    private boolean retrying;
+
+    /** Begins elsewhere at each start: what comes late to an earlier one must not fit. */
+    private long lastNumber;
+
+    /**
+     * @param listener told what shards of this node say
+     * @param firstNumber from where on connections and ties are numbered
+     */
+    LeaderLinks(
+            Peers peers,
+            ShardLeaders leaders,
+            Shards shards,
+            Loop loop,
+            LocalLeaderLink.Listener listener,
+            Connections connections,
+            long firstNumber) {
+        this.peers = peers;
+        this.leaders = leaders;
+        this.shards = shards;
+        this.loop = loop;
+        this.listener = listener;
+        this.connections = connections;
+        this.lastNumber = firstNumber;
+    }
+
+    /** A number that no other connection or tie of any start of this node has. */
+    long newNumber() {
+        return ++lastNumber;
+    }
+
+    /** Ties a connection to the leader of its shard, if there is one. */
+    void seek(Connection connection) {
+        NodeId leader = leaders.leader(connection.shard());
+        if (leader == null) {
+            await(connection);
+            return;
+        }
+        LeaderLink link =
+                leader.equals(peers.self())
+                        ? new LocalLeaderLink(leader, shards, connection, listener)
+                        : new RemoteLeaderLink(peers, leader, connection, newNumber());
+        waiting.remove(connection);
+        connections.tie(connection, link);
+        boolean told = connection.isAttached() ? reattach(connection, link) : link.attach();
+        if (!told) {
+            lose(connection);
+        }
+    }
+
+    /**
+     * Tells the leader of a connection that is in; it begins with what is durable. A shard of this
+     * node sends from another thread, perhaps at once: so the connection hears of it before.
+     */
+    private boolean reattach(Connection connection, LeaderLink link) {
+        boolean here = link instanceof LocalLeaderLink;
+        if (here) {
+            tellOfChange(connection);
+        }
+        if (!link.reattach()) {
+            return false;
+        }
+        if (!here) {
+            tellOfChange(connection);
+        }
+        Connection.Ending ending = connection.ending;
+        if (ending != null) {
+            end(connection, link, ending);
+        } else if (connection.isDurable()) {
+            connection.toldCongested = false;
+            if (connection.channel().congested()) {
+                flow(connection, true);
+            }
+        }
+        return true;
+    }
+
+    private static void tellOfChange(Connection connection) {
+        if (connection.ending == null && connection.isDurable()) {
+            connection.changesUnanswered++;
+            connection.channel().leaderChanged();
+        }
+    }
+
+    /** Tells the leader, if there is one; what is not taken costs the tie. */
+    void tell(Connection connection, Predicate<LeaderLink> command) {
+        LeaderLink link = connection.link;
+        if (link != null && !command.test(link)) {
+            lose(connection);
+        }
+    }
+
+    /** The client takes no more for now, or takes packets again. */
+    void flow(Connection connection, boolean congested) {
+        LeaderLink link = connection.link;
+        boolean local = link instanceof LocalLeaderLink;
+        if (link != null && (local || connection.toldCongested != congested)) {
+            connection.toldCongested = congested;
+            tell(connection, each -> each.flow(congested));
+        }
+    }
+
+    /** The connection has ended; the next leader is told, too, if this one does not answer. */
+    void end(Connection connection, Connection.Ending ending) {
+        connection.ending = ending;
+        LeaderLink link = connection.link;
+        if (link != null) {
+            end(connection, link, ending);
+        }
+    }
+
+    private void end(Connection connection, LeaderLink link, Connection.Ending ending) {
+        if (!link.detach(ending.dropWill(), ending.sessionExpirySeconds())) {
+            lose(connection);
+        }
+    }
+
+    /** The tie leads nowhere: another one is sought. */
+    void lose(Connection connection) {
+        untie(connection);
+        await(connection);
+    }
+
+    void untie(Connection connection) {
+        LeaderLink link = connection.link;
+        if (link == null) {
+            return;
+        }
+        connections.untie(connection);
+        Attached answer = link.end();
+        if (answer != null && !connection.isAttached()) {
+            connections.attached(connection, answer); // told so, though not yet this loop
+        }
+    }
+
+    /** No leader has to hear of the connection any more. */
+    void forget(Connection connection) {
+        untie(connection);
+        waiting.remove(connection);
+        connections.remove(connection);
+        connection.stopWaiting();
+    }
+
+    /** The connections of a shard go to its next leader, or wait for it. */
+    void leaderChanged(int shard, @Nullable NodeId leader) {
+        for (Connection connection : connections.ofShard(shard)) {
+            untie(connection);
+            if (leader == null) {
+                await(connection);
+            } else {
+                seek(connection);
+            }
+        }
+    }
+
+    /** Has all connections of a shard tied to its leader; false if one that is in could not be. */
+    boolean announceAll(int shard) {
+        boolean all = true;
+        for (Connection connection : connections.ofShard(shard)) {
+            if (connection.link == null) {
+                seek(connection);
+            }
+            all &= connection.link != null || !connection.isAttached();
+        }
+        return all;
+    }
+
+    void left(NodeId node) {
+        connections.tiedTo(node).forEach(this::lose);
+    }
+
+    private void await(Connection connection) {
+        waiting.add(connection);
+        if (!retrying) {
+            retrying = true;
+            loop.schedule(RETRY_MILLIS, this::retry);
+        }
+    }
+
+    private void retry() {
+        retrying = false;
+        List.copyOf(waiting).forEach(this::seek);
+    }
+}

@@ -1,0 +1,226 @@
+package io.carillon.peers.session;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.Peers;
+import io.carillon.peers.SessionMessage;
+import io.carillon.peers.SessionMessage.Close;
+import io.carillon.peers.SessionMessage.Detach;
+import io.carillon.peers.SessionMessage.Detached;
+import io.carillon.peers.SessionMessage.Refused;
+import io.carillon.peers.SessionMessage.ToClient;
+import io.carillon.peers.ShardLeaders;
+import io.carillon.shard.AttachRequest;
+import io.carillon.shard.Attached;
+import io.carillon.shard.Shards;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections of this node: what they say, and what leaders say to them. On the cluster loop.
+ */
+final class LocalClients implements LocalLeaderLink.Listener {
+    private final Peers peers;
+    private final Shards shards;
+    private final Loop loop;
+    private final long connectMillis;
+    private final Connections connections;
+    private final LeaderLinks links;
+
+    /**
+     * @param firstNumber from where on connections and ties are numbered; so far from that of any
+     *     other start of a node that no number is given twice
+     */
+    LocalClients(
+            Peers peers,
+            ShardLeaders leaders,
+            Shards shards,
+            Loop loop,
+            long connectMillis,
+            long firstNumber) {
+        this.peers = peers;
+        this.shards = shards;
+        this.loop = loop;
+        this.connectMillis = connectMillis;
+        this.connections = new Connections(leaders.count());
+        this.links = new LeaderLinks(peers, leaders, shards, loop, this, connections, firstNumber);
+    }
+
+    // What connections say.
+
+    void attach(AttachRequest request) {
+        int shard = shards.number(request.clientId());
+        Connection connection = new Connection(request, links.newNumber(), shard);
+        connections.add(connection);
+        connection.patience = loop.schedule(connectMillis, () -> giveUp(connection));
+        links.seek(connection);
+    }
+
+    private void giveUp(Connection connection) {
+        links.untie(connection);
+        if (!connection.isAttached()) {
+            links.forget(connection);
+            connection
+                    .channel()
+                    .refused(
+                            ReasonCode.SERVER_UNAVAILABLE,
+                            "no node leads the shard of the client id; try again later");
+        } else {
+            links.seek(connection);
+        }
+    }
+
+    void detach(String clientId, long attachment, Connection.Ending ending) {
+        Connection connection = find(clientId, attachment);
+        if (connection == null || connection.ending != null) {
+            return;
+        }
+        links.end(connection, ending);
+    }
+
+    /** Tells the leader; what an earlier one was told for the connection tells again by itself. */
+    void tell(String clientId, long attachment, Predicate<LeaderLink> command) {
+        Connection connection = find(clientId, attachment);
+        if (connection == null || connection.changesUnanswered > 0) {
+            return;
+        }
+        links.tell(connection, command);
+    }
+
+    void drained(String clientId, long attachment) {
+        Connection connection = find(clientId, attachment);
+        if (connection != null) {
+            links.flow(connection, false);
+        }
+    }
+
+    /** What follows is from a connection that knows of its leader. */
+    void leaderChangeSeen(String clientId, long attachment) {
+        Connection connection = find(clientId, attachment);
+        if (connection != null) {
+            connection.changesUnanswered--;
+        }
+    }
+
+    private @Nullable Connection find(String clientId, long attachment) {
+        return connections.attached(shards.number(clientId), attachment);
+    }
+
+    // What leaders say.
+
+    void received(NodeId from, SessionMessage.ToConnection answer) {
+        Connection connection = connections.tied(from, answer.connection());
+        if (connection == null) {
+            receivedTooLate(from, answer);
+            return;
+        }
+        switch (answer) {
+            case SessionMessage.Attached(_, long attachment, boolean present, boolean durable) -> {
+                Attached attached = new Attached(attachment, present, durable);
+                connections.attached(connection, attached);
+                connection.channel().attached(attached);
+            }
+            case Refused(_, var reason, var cause) -> refused(connection, reason, cause);
+            case ToClient(_, var packets) -> {
+                connection.channel().send(packets);
+                if (connection.channel().congested()) {
+                    links.flow(connection, true);
+                }
+            }
+            case Detached _ -> links.forget(connection);
+            case Close(_, var reason, var cause) -> connection.channel().close(reason, cause);
+        }
+    }
+
+    /** Nobody is here for whom that could be: the leader is told, if it thinks otherwise. */
+    private void receivedTooLate(NodeId from, SessionMessage.ToConnection answer) {
+        switch (answer) {
+            case SessionMessage.Attached(
+                            long number,
+                            long attachment,
+                            var present,
+                            var durable) -> {
+                Attached attached = new Attached(attachment, present, durable);
+                peers.tell(from, new Detach(number, true, attached.unheardExpiry()));
+            }
+            case Close close -> {
+                // Or it says itself how it ended, once it knows whom to tell.
+                if (!connections.wasTied(close.connection())) {
+                    peers.tell(from, new Detach(close.connection(), false, -1));
+                }
+            }
+            case Refused _, ToClient _, Detached _ -> {}
+        }
+    }
+
+    @Override
+    @AnyThread
+    public void attached(LocalLeaderLink tie, Attached attached) {
+        loop.execute(
+                () -> {
+                    Connection connection = tie.connection();
+                    if (isCurrent(tie)) {
+                        connections.attached(connection, attached);
+                    }
+                });
+    }
+
+    @Override
+    @AnyThread
+    public void refused(LocalLeaderLink tie, ReasonCode reason, String cause) {
+        loop.execute(
+                () -> {
+                    Connection connection = tie.connection();
+                    if (isCurrent(tie)) {
+                        refused(connection, reason, cause);
+                    }
+                });
+    }
+
+    @Override
+    @AnyThread
+    public void detached(LocalLeaderLink tie) {
+        loop.execute(
+                () -> {
+                    if (isCurrent(tie)) {
+                        links.forget(tie.connection());
+                    }
+                });
+    }
+
+    private static boolean isCurrent(LocalLeaderLink tie) {
+        return tie.equals(tie.connection().link);
+    }
+
+    private void refused(Connection connection, ReasonCode reason, String cause) {
+        if (reason == ReasonCode.USE_ANOTHER_SERVER) {
+            links.lose(connection);
+        } else {
+            links.forget(connection);
+            connection.channel().refused(reason, cause);
+        }
+    }
+
+    // Who leads.
+
+    /** A number that nothing else of this node has, nor of another start of it. */
+    long newNumber() {
+        return links.newNumber();
+    }
+
+    /** Has told the leader of the shard of all who are in; false if it does not take that now. */
+    boolean announceAll(int shard) {
+        return links.announceAll(shard);
+    }
+
+    void leaderChanged(int shard, @Nullable NodeId leader) {
+        links.leaderChanged(shard, leader);
+    }
+
+    /** What that node led has to be found elsewhere, or has to hear of all connections again. */
+    void left(NodeId node) {
+        links.left(node);
+    }
+}

@@ -1,0 +1,123 @@
+package io.carillon.peers.session;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.loop.Loop;
+import io.carillon.peers.Peers;
+import io.carillon.peers.SessionMessage.AskStanding;
+import io.carillon.peers.SessionMessage.Inquiry;
+import io.carillon.peers.SessionMessage.Standing;
+import io.carillon.peers.ShardLeaders;
+import io.carillon.shard.Shards;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a node that others may have given up knows which of its connections are in still: it
+ * announces them to the leader of each shard, and the leader answers behind its word to those whose
+ * client id was taken over meanwhile. Both sides of it; on the cluster loop. Bounded by the shards.
+ */
+final class ReattachAudit {
+    /** An answer may have been lost with a link. */
+    private static final int LOOKS_MAX = 5;
+
+    private final Peers peers;
+    private final ShardLeaders leaders;
+    private final Shards shards;
+    private final Loop loop;
+    private final LocalClients localClients;
+
+    /** What is not known, by shard. */
+    private final Map<Integer, Asked> open = new TreeMap<>();
+
+    /** Nobody, if no leader was there that could be asked. */
+    private record Asked(@Nullable NodeId leader, long call, int looks) {
+        static final Asked NOBODY = new Asked(null, 0, 0);
+    }
+
+    ReattachAudit(
+            Peers peers,
+            ShardLeaders leaders,
+            Shards shards,
+            Loop loop,
+            LocalClients localClients) {
+        this.peers = peers;
+        this.leaders = leaders;
+        this.shards = shards;
+        this.loop = loop;
+        this.localClients = localClients;
+    }
+
+    /** Others may have given this node up: nothing is known. */
+    void doubt() {
+        for (int shard = 0; shard < leaders.count(); shard++) {
+            doubt(shard);
+        }
+    }
+
+    /** The shard has another leader, or is led anew. */
+    void doubt(int shard) {
+        open.put(shard, Asked.NOBODY);
+        ask(shard);
+    }
+
+    /** The node has forgotten what this one had told it. */
+    void forgottenBy(NodeId node) {
+        for (int shard = 0; shard < leaders.count(); shard++) {
+            if (node.equals(leaders.leader(shard))) {
+                doubt(shard);
+            }
+        }
+    }
+
+    /** True if all is known; else who has not answered for long is asked again. Now and then. */
+    boolean look() {
+        for (Map.Entry<Integer, Asked> each : List.copyOf(open.entrySet())) {
+            Asked asked = each.getValue();
+            if (asked.leader() == null || asked.looks() >= LOOKS_MAX) {
+                ask(each.getKey());
+            } else {
+                each.setValue(new Asked(asked.leader(), asked.call(), asked.looks() + 1));
+            }
+        }
+        return open.isEmpty();
+    }
+
+    private void ask(int shard) {
+        NodeId leader = leaders.leader(shard);
+        if (leader == null || !localClients.announceAll(shard)) {
+            open.put(shard, Asked.NOBODY);
+            return;
+        }
+        AskStanding question = new AskStanding(localClients.newNumber(), shard);
+        open.put(shard, new Asked(leader, question.call(), 0));
+        if (leader.equals(peers.self())) {
+            received(leader, question);
+        } else {
+            peers.tell(leader, question); // if it can't be told, it is asked again
+        }
+    }
+
+    void received(NodeId from, Inquiry message) {
+        switch (message) {
+            case AskStanding(long call, int shard) ->
+                    shards.confirm(shard, () -> loop.execute(() -> answer(from, call, shard)));
+            case Standing(long call, int shard) -> {
+                Asked asked = open.get(shard);
+                if (asked != null && asked.call() == call) {
+                    open.remove(shard);
+                }
+            }
+        }
+    }
+
+    private void answer(NodeId to, long call, int shard) {
+        Standing standing = new Standing(call, shard);
+        if (to.equals(peers.self())) {
+            received(to, standing);
+        } else {
+            peers.tell(to, standing);
+        }
+    }
+}

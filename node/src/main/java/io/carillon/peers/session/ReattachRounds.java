@@ -1,0 +1,96 @@
+package io.carillon.peers.session;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.peers.Peers;
+import io.carillon.peers.SessionMessage.AllAnnounced;
+import io.carillon.peers.SessionMessage.CallRoll;
+import io.carillon.peers.SessionMessage.Roll;
+import io.carillon.peers.ShardLeaders;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * How a new leader of a shard knows that it has heard of all connections: it asks every node, and a
+ * node answers behind the last of its own that it has announced. Both sides of it; on the cluster
+ * loop. Bounded by the shards: of each the last call counts.
+ */
+final class ReattachRounds {
+    private final Peers peers;
+    private final ShardLeaders leaders;
+    private final LocalClients localClients;
+
+    /** What shards of this node wait for. */
+    private final Map<Integer, Asked> asked = new HashMap<>();
+
+    /** What this node has not answered. */
+    private final Map<Integer, Due> due = new HashMap<>();
+
+    private record Asked(long call, Set<NodeId> missing, Runnable then) {}
+
+    private record Due(NodeId leader, long call) {}
+
+    ReattachRounds(Peers peers, ShardLeaders leaders, LocalClients localClients) {
+        this.peers = peers;
+        this.leaders = leaders;
+        this.localClients = localClients;
+    }
+
+    /** Asks this node and the others; the task is run once all have answered or left. */
+    void call(int shard, Collection<NodeId> others, Runnable then) {
+        CallRoll call = new CallRoll(localClients.newNumber(), shard);
+        Set<NodeId> missing = new HashSet<>(others);
+        missing.add(peers.self());
+        asked.put(shard, new Asked(call.call(), missing, then));
+        others.forEach(each -> peers.tell(each, call)); // who can't be told does not answer
+        received(peers.self(), call);
+    }
+
+    void received(NodeId from, Roll message) {
+        switch (message) {
+            case CallRoll(long call, int shard) -> {
+                due.put(shard, new Due(from, call));
+                answer(shard);
+            }
+            case AllAnnounced(long call, int shard) -> {
+                Asked open = asked.get(shard);
+                if (open != null && open.call() == call) {
+                    arrived(shard, open, from);
+                }
+            }
+        }
+    }
+
+    /** Answers for a shard, if this node knows that the caller leads it and all of it is told. */
+    void answer(int shard) {
+        Due open = due.get(shard);
+        if (open == null
+                || !open.leader().equals(leaders.leader(shard))
+                || !localClients.announceAll(shard)) {
+            return;
+        }
+        due.remove(shard);
+        AllAnnounced answer = new AllAnnounced(open.call(), shard);
+        if (open.leader().equals(peers.self())) {
+            received(peers.self(), answer);
+        } else {
+            peers.tell(open.leader(), answer);
+        }
+    }
+
+    /** The node has gone, and its connections with it. */
+    void left(NodeId node) {
+        new TreeMap<>(asked).forEach((shard, open) -> arrived(shard, open, node));
+    }
+
+    private void arrived(int shard, Asked open, NodeId node) {
+        open.missing().remove(node);
+        if (open.missing().isEmpty()) {
+            asked.remove(shard);
+            open.then().run();
+        }
+    }
+}

@@ -1,0 +1,10 @@
+package io.carillon.record;
+
+/**
+ * Where a message of a shared subscription goes: its member is chosen there, and nowhere else.
+ *
+ * @param sharedFilter the group's name included
+ * @param place a shard, for one of its durable sessions; or, below 0, what a start of a node calls
+ *     itself, for one of its transient ones
+ */
+public record SelectedMember(String sharedFilter, long place) {}

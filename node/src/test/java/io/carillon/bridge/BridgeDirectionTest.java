@@ -1,0 +1,120 @@
+package io.carillon.bridge;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.codec.MalformedPacket;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Pubcomp;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** How packets of one broker become packets at the other. */
+final class BridgeDirectionTest {
+    private final DirectionCounts counts = new DirectionCounts();
+    private final BridgeDirection direction =
+            new BridgeDirection(
+                    "test",
+                    new TopicMap(List.of(new TopicMap.Rule("a/#", "a/", "b/")), 9, 99),
+                    LoopMark.of("me"),
+                    counts,
+                    InstantSource.system());
+    private final End from = new End(MqttVersion.V5, 1_000, QoS.EXACTLY_ONCE);
+    private final End to = new End(MqttVersion.V3_1_1, 1_000, QoS.EXACTLY_ONCE);
+
+    BridgeDirectionTest() throws MalformedPacket {}
+
+    private static Publish publish(String topic, QoS qos, int packetId) {
+        return new Publish(Message.of(Topic.of(topic), new byte[1]), qos, true, false, packetId);
+    }
+
+    /** Nothing is acknowledged before the other broker has it. */
+    @Test
+    void aMessageKeepsItsIdentifier() throws MalformedPacket {
+        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7), from.client, to.client);
+        assertEquals(List.of(publish("b/x", QoS.EXACTLY_ONCE, 7)), to.sent());
+        assertEquals(List.of(), from.sent());
+        assertTrue(direction.answer(new Pubrec(7), from.client));
+        assertEquals(List.of(new Pubrec(7)), from.sent());
+        direction.release(new Pubrel(7), from.client, to.client);
+        assertEquals(List.of(new Pubrel(7)), to.sent());
+        assertTrue(direction.answer(new Pubcomp(7), from.client));
+        assertEquals(List.of(new Pubcomp(7)), from.sent());
+        assertEquals(1, counts.passed().sum());
+    }
+
+    @Test
+    void aBrokerWithoutQos2GetsQos1() throws MalformedPacket {
+        End small = new End(MqttVersion.V5, 1_000, QoS.AT_LEAST_ONCE);
+        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7), from.client, small.client);
+        assertEquals(QoS.AT_LEAST_ONCE, ((Publish) small.sent().getFirst()).qos());
+        direction.answer(new Puback(7), from.client);
+        direction.release(new Pubrel(7), from.client, small.client);
+        assertEquals(List.of(new Pubrec(7), new Pubcomp(7)), from.sent());
+        assertEquals(List.of(), small.sent());
+    }
+
+    /** What can't pass is done with, so that it does not come again for ever. */
+    @Test
+    void whatIsNotForThereIsDropped() throws MalformedPacket {
+        direction.publish(publish("c", QoS.AT_LEAST_ONCE, 1), from.client, to.client);
+        direction.publish(
+                publish("a/1/2/3/4/5/6/7/8/9", QoS.AT_LEAST_ONCE, 2), from.client, to.client);
+        assertEquals(List.of(new Puback(1), new Puback(2)), from.sent());
+        assertEquals(List.of(), to.sent());
+        assertEquals(2, counts.refused().sum());
+    }
+
+    @Test
+    void aRefusalIsFinalUnlessTheBrokerMayDoBetterLater() throws MalformedPacket {
+        assertTrue(direction.answer(new Puback(1, ReasonCode.NOT_AUTHORIZED), from.client));
+        assertFalse(direction.answer(new Puback(2, ReasonCode.UNSPECIFIED_ERROR), from.client));
+        assertEquals(List.of(new Puback(1)), from.sent());
+        assertEquals(1, counts.refused().sum());
+    }
+
+    /** Else its next message under an old identifier would be taken for a repeat. */
+    @Test
+    void exchangesThatTheSenderForgotAreFinishedForIt() throws MalformedPacket {
+        direction.publish(publish("a/x", QoS.EXACTLY_ONCE, 7), from.client, to.client);
+        to.sent();
+        direction.begin(to.client, true);
+        direction.publish(publish("a/y", QoS.EXACTLY_ONCE, 7), from.client, to.client);
+        assertEquals(
+                List.<Packet>of(new Pubrel(7), publish("b/y", QoS.EXACTLY_ONCE, 7)), to.sent());
+        direction.answer(new Pubcomp(7), from.client);
+        assertEquals(List.of(), from.sent());
+        direction.answer(new Pubrec(7), from.client);
+        direction.answer(new Pubcomp(7), from.client);
+        assertEquals(List.of(new Pubrec(7), new Pubcomp(7)), from.sent());
+    }
+
+    @Test
+    void aMessagePassesOnce() throws MalformedPacket {
+        End far = new End(MqttVersion.V5, 1_000, QoS.EXACTLY_ONCE);
+        direction.publish(publish("a/x", QoS.AT_LEAST_ONCE, 1), from.client, far.client);
+        Publish marked = (Publish) far.sent().getFirst();
+        Message back =
+                new Message(
+                        Topic.of("a/x"),
+                        marked.message().payload(),
+                        marked.message().properties(),
+                        Message.NEVER);
+        direction.publish(
+                new Publish(back, QoS.AT_LEAST_ONCE, false, false, 2), from.client, far.client);
+        assertEquals(List.of(), far.sent());
+        assertEquals(List.of(new Puback(2)), from.sent());
+        assertEquals(1, counts.loops().sum());
+    }
+}

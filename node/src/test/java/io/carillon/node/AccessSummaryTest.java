@@ -1,0 +1,87 @@
+package io.carillon.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.auth.AuthResult;
+import io.carillon.auth.CredentialCheck;
+import io.carillon.auth.Login;
+import io.carillon.config.AnonymousPolicy;
+import io.carillon.config.AuthConfig;
+import io.carillon.config.BindAddress;
+import io.carillon.config.CertificateConfig;
+import io.carillon.config.CertificateName;
+import io.carillon.config.ClientAuth;
+import io.carillon.config.ClientIdPolicy;
+import io.carillon.config.ListenerConfig;
+import io.carillon.config.ListenerType;
+import io.carillon.config.TakeoverPolicy;
+import io.carillon.config.TlsConfig;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the log says about who gets in. */
+final class AccessSummaryTest {
+    /** A check that is never asked. */
+    private static final CredentialCheck TOKENS =
+            new CredentialCheck() {
+                @Override
+                public String name() {
+                    return "auth.jwt";
+                }
+
+                @Override
+                public void check(Login login, Consumer<Optional<AuthResult.Final>> answer) {
+                    throw new AssertionError();
+                }
+            };
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "NONE     | CN   | FALSE    | whom auth.jwt accepts",
+                "NONE     | CN   | LOOPBACK | whom auth.jwt accepts; anybody on this host",
+                "OPTIONAL | CN   | FALSE    | whoever has a certificate; whom auth.jwt accepts",
+                "REQUIRED | CN   | TRUE     | whoever has a certificate",
+                "REQUIRED | NONE | FALSE    | whom auth.jwt accepts; all need a certificate, too"
+            })
+    void oneLineForEachListener(
+            ClientAuth clientAuth, CertificateName user, AnonymousPolicy anonymous, String who) {
+        Path any = Path.of("any");
+        ListenerConfig listener =
+                new ListenerConfig(
+                        "tls",
+                        ListenerType.MQTTS,
+                        new BindAddress("0.0.0.0", 8883),
+                        "/mqtt",
+                        Optional.of(
+                                new TlsConfig(
+                                        any,
+                                        any,
+                                        Optional.empty(),
+                                        Optional.of(any),
+                                        Optional.empty(),
+                                        clientAuth,
+                                        List.of("TLSv1.3"),
+                                        List.of(),
+                                        true)),
+                        Optional.empty());
+        AuthConfig auth =
+                new AuthConfig(
+                        anonymous,
+                        ClientIdPolicy.ANY,
+                        TakeoverPolicy.SAME_USER,
+                        10,
+                        new CertificateConfig(user, CertificateName.NONE),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        assertEquals(
+                "listener tls at 0.0.0.0:8883 lets in " + who,
+                AccessSummary.of(listener, auth, List.of(TOKENS)));
+    }
+}

@@ -1,0 +1,127 @@
+package io.carillon.peers.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.session.TestConnection.Options;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node that others may have given up, and the clients that came elsewhere meanwhile. */
+class ReattachAuditTest {
+    /** As long as a node that does not announce its connections is waited for. */
+    private static final long ROLL_MILLIS = 10_000;
+
+    private final TestCluster cluster = TestCluster.of(3, 2);
+    private final TestNode first = cluster.nodes.get(0);
+    private final TestNode second = cluster.nodes.get(1);
+    private final TestNode third = cluster.nodes.get(2);
+    private final int shard = first.shards.number("c");
+
+    @BeforeEach
+    void begin() {
+        cluster.run();
+    }
+
+    @AfterEach
+    void noTaskFailed() {
+        cluster.assertHealthy();
+    }
+
+    private boolean isSettled(TestNode node) {
+        AtomicBoolean settled = new AtomicBoolean();
+        node.cluster.execute(() -> settled.set(node.sessions.isSettled()));
+        node.cluster.runUntilIdle();
+        return settled.get();
+    }
+
+    private void doubt(TestNode node) {
+        node.cluster.execute(node.sessions::doubt);
+        node.cluster.runUntilIdle();
+    }
+
+    /** P2 */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void itHearsWhoIsInElsewhere(boolean durable) {
+        Options options = durable ? Options.DURABLE : Options.TRANSIENT;
+        TestConnection former = TestConnection.ask(second, "c", options);
+        cluster.run();
+        assertTrue(isSettled(second));
+        first.cluster.execute(() -> first.sessions.lost(second.id).run());
+        TestConnection next = TestConnection.ask(third, "c", options);
+        cluster.run();
+        assertTrue(next.isIn());
+        assertTrue(former.isIn(), "nobody could tell it");
+
+        second.cluster.execute(() -> second.sessions.forgottenBy(first.id));
+        doubt(second);
+        assertFalse(isSettled(second));
+        cluster.run();
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, former.closed);
+        assertTrue(isSettled(second));
+        assertTrue(next.isIn());
+    }
+
+    /** The answer to what it asked before it was forgotten says nothing. */
+    @Test
+    void whoForgotItIsAskedAnew() {
+        TestConnection former = TestConnection.ask(second, "c", Options.TRANSIENT);
+        cluster.run();
+        doubt(second);
+        first.cluster.execute(() -> first.sessions.lost(second.id).run());
+        TestConnection.ask(third, "c", Options.TRANSIENT);
+        first.cluster.runUntilIdle();
+        second.cluster.execute(() -> second.sessions.forgottenBy(first.id));
+        assertFalse(isSettled(second));
+        cluster.run();
+        assertTrue(isSettled(second));
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, former.closed);
+    }
+
+    @Test
+    void whileNobodyLeadsNothingIsKnown() {
+        cluster.depose(shard, 0);
+        cluster.tell(shard, null);
+        cluster.run();
+        assertFalse(isSettled(second));
+        cluster.elect(shard, third);
+        cluster.run();
+        assertTrue(isSettled(second));
+    }
+
+    /** A connection of a node that has not said so yet may be newer. */
+    @Test
+    void aLeaderAnswersOnceItKnowsAllConnections() {
+        third.refuses = true;
+        cluster.depose(shard, 0);
+        cluster.elect(shard, first);
+        cluster.run();
+        assertFalse(isSettled(second));
+        cluster.advanceMillis(ROLL_MILLIS);
+        assertTrue(isSettled(second));
+    }
+
+    @Test
+    void aQuestionThatWasLostIsAskedAgain() {
+        TestNode leader = cluster.shards.get(shard).leader();
+        assertNotEquals(second, leader);
+        second.refuses = true;
+        doubt(second);
+        cluster.run();
+        assertFalse(isSettled(second));
+        second.refuses = false;
+        for (int i = 0; i < 10; i++) {
+            isSettled(second);
+            cluster.run();
+        }
+        assertTrue(isSettled(second));
+    }
+}
