@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoredRowsTest {
     /** Of a node in memory, and of one that has not founded its cluster yet. */
     private static final Set<String> NOT_STORED =
-            Set.of("Message.arrival", "SessionRow.storedWill", "Standing.hasData");
+            Set.of("Message.arrival", "SessionRow.storedWill", "BootstrapStatus.hasData");
 
     private static final int SHARDS = 16;
 
