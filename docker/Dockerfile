@@ -9,7 +9,7 @@ ARG BASE_IMAGE=debian:bookworm-20261104-slim@sha256:734a72b3d6142a71993b4bc580ca
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -q -DskipTests -pl node -am package \
+RUN mvn -B -ntp -q -DskipTests -Daot.skip -pl node -am package \
     && mkdir -p /image/opt \
     && cp -a node/target/carillon /image/opt/carillon
 

@@ -13,6 +13,11 @@
   <name>Carillon node</name>
   <description>The broker: codec, sessions, delivery, listeners and the process that wires them</description>
 
+  <properties>
+    <!-- True for a distribution that runs elsewhere: the cache of faster starts belongs to one folder. -->
+    <aot.skip>false</aot.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.carillon</groupId>
@@ -230,6 +235,24 @@
                 </zip>
                 <copy todir="${dist}/lib" preservelastmodified="true"
                       file="${project.build.directory}/rocksdb-linux/${rocksdb.jar}"/>
+              </target>
+            </configuration>
+          </execution>
+          <!-- Halves the time until a cluster is ready. Nodes run without it, so a failure is none of the build. -->
+          <execution>
+            <id>aot-cache</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${aot.skip}</skip>
+              <target>
+                <exec executable="${project.build.directory}/carillon/bin/carillon"
+                      output="${project.build.directory}/aot.log" failifexecutionfails="false" timeout="300000">
+                  <arg line="--make-aot cluster"/>
+                  <env key="CARILLON_JAVA_OPTS" value="-Xmx512m -XX:TieredStopAtLevel=1"/>
+                </exec>
               </target>
             </configuration>
           </execution>

@@ -72,7 +72,7 @@ final class AotTraining {
     }
 
     /** Two nodes, in this one process: they have to talk to each other. */
-    static void trainInCluster() throws IOException, ConfigException, StartException {
+    private static void trainInCluster() throws IOException, ConfigException, StartException {
         List<Integer> ports = List.of(freePort(), freePort());
         String seeds = "127.0.0.1:" + ports.get(0) + ",127.0.0.1:" + ports.get(1);
         List<List<String>> nodes = new ArrayList<>();

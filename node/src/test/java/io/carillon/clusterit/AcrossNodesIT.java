@@ -1,5 +1,6 @@
 package io.carillon.clusterit;
 
+import static io.carillon.testing.cluster.Cluster.SHARDS;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -253,12 +254,12 @@ final class AcrossNodesIT {
             assertEquals(1, node.metric("carillon_cluster_ready"), node.name());
             assertEquals(2, node.metric("carillon_peer_up"), node.name());
             assertEquals(0, node.metric("carillon_forward_unanswered_bytes"), node.name());
-            assertEquals(16, node.metric("carillon_shards_held"), node.name());
+            assertEquals(SHARDS, node.metric("carillon_shards_held"), node.name());
             assertTrue(node.metric("carillon_shard_term{shard=\"7\"}") >= 1, node.name());
             assertTrue(node.metric("carillon_shard_apply_lag_entries") >= 0, node.name());
             led += node.metric("carillon_shards_elections_won_total");
         }
-        assertTrue(led >= 16, "elections won: " + led);
+        assertTrue(led >= SHARDS, "elections won: " + led);
         awaitMetric(node(0), "carillon_routes{wanted=\"elsewhere\"}", 1);
         assertTrue(node(0).metric("carillon_peer_bytes_total{peer=\"node-2\"}") > 0);
     }

@@ -1,5 +1,6 @@
 package io.carillon.clusterit;
 
+import static io.carillon.testing.cluster.Cluster.SHARDS;
 import static org.awaitility.Awaitility.await;
 
 import io.carillon.api.v1.MoveLeaderRequest;
@@ -24,12 +25,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @WithOwnNodes
 @Order(3)
 final class NewDisksIT {
-    /** More than get other voters at a time, and few, since each node waits for all of them. */
-    private static final int SHARDS = 6;
 
     @RegisterExtension
-    static final RunningCluster THREE =
-            RunningCluster.onLoopback(3, "cluster.shards=" + SHARDS, "cluster.compareEvery=3s");
+    static final RunningCluster THREE = RunningCluster.onLoopback(3, "cluster.compareEvery=3s");
 
     @AutoClose private final NodeClients clients = new NodeClients();
 

@@ -1,5 +1,6 @@
 package io.carillon.clusterit;
 
+import static io.carillon.testing.cluster.Cluster.SHARDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(0)
 final class RecoveryIT {
     private static final int COUNT = 40;
-    private static final int SHARDS = 16;
 
     @TempDir Path folder;
 
@@ -89,7 +89,7 @@ final class RecoveryIT {
                         () -> last.command("--recover-alone", "node-1,node-2"));
         assertTrue(dry.getMessage().contains("NOTHING HAS BEEN CHANGED"), dry.getMessage());
         String done = last.command("--recover-alone", "node-1,node-2", "--yes");
-        assertTrue(done.contains("DONE: 16 shards go on"), done);
+        assertTrue(done.contains("DONE: " + SHARDS + " shards go on"), done);
 
         last.launch();
         last.awaitReady();
@@ -131,7 +131,7 @@ final class RecoveryIT {
                         () -> first.command("--recover-alone", "node-2", "--yes"));
         assertTrue(few.getMessage().contains("has a majority of its copies"), few.getMessage());
         String done = first.command("--recover-alone", "node-2,node-3", "--yes");
-        assertTrue(done.contains("DONE: 16 shards go on"), done);
+        assertTrue(done.contains("DONE: " + SHARDS + " shards go on"), done);
         cluster.start();
         for (ClusterNode node : cluster.nodes()) {
             assertEquals(retained, readAt(node));

@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes are added to a cluster that is at work, and taken out of it. */
 @WithOwnNodes
+@Order(4)
 final class ScaleIT {
     private static final int MESSAGES_PER_SECOND = 50;
     private static final int SOME = 150;

@@ -244,6 +244,7 @@ final class CommandLineIT {
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> name.startsWith("CARILLON_"));
+        builder.environment().put("CARILLON_JAVA_OPTS", BrokerProcess.SHORT_LIFE);
         builder.environment().putAll(environment);
         return run(builder);
     }

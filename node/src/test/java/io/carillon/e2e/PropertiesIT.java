@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,7 +54,6 @@ final class PropertiesIT {
      * [MQTT-3.3.2-20]
      */
     @ParameterizedTest
-    @Execution(ExecutionMode.CONCURRENT)
     @CsvSource({"PAHO_5,PAHO_5", "PAHO_5,HIVEMQ_5", "HIVEMQ_5,PAHO_5", "HIVEMQ_5,HIVEMQ_5"})
     void comeAsTheyWere(ClientKind publisherKind, ClientKind receiverKind) {
         TestClient receiver = connect(receiverKind);
@@ -88,7 +85,6 @@ final class PropertiesIT {
 
     /** Clients of MQTT 3.1 and 3.1.1 get the message without them. */
     @ParameterizedTest
-    @Execution(ExecutionMode.CONCURRENT)
     @EnumSource(names = {"PAHO_31", "PAHO_311", "HIVEMQ_311"})
     void stayAwayFromOlderClients(ClientKind kind) {
         TestClient receiver = connect(kind);
@@ -99,7 +95,6 @@ final class PropertiesIT {
 
     /** A request is answered at the topic it names, with the data it sent along. */
     @ParameterizedTest
-    @Execution(ExecutionMode.CONCURRENT)
     @CsvSource({"PAHO_5,HIVEMQ_5", "HIVEMQ_5,PAHO_5"})
     void letAServiceAnswer(ClientKind callerKind, ClientKind serviceKind) {
         String answers = Names.topic();

@@ -18,8 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,7 +49,6 @@ final class QosIT {
      * [MQTT3-3.8.4-5] [MQTT-4.5.0-1] [MQTT3-4.5.0-1] [MQTT3-7.0.0-2]
      */
     @ParameterizedTest
-    @Execution(ExecutionMode.CONCURRENT)
     @MethodSource("pairs")
     void deliversAtTheLowerQos(ClientKind publisherKind, ClientKind receiverKind) {
         TestClient publisher = connect(publisherKind);

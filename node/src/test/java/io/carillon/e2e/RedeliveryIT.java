@@ -20,8 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -82,7 +80,6 @@ final class RedeliveryIT {
      * [MQTT3-4.4.0-1]
      */
     @ParameterizedTest
-    @Execution(ExecutionMode.CONCURRENT)
     @EnumSource(names = {"HIVEMQ_311", "HIVEMQ_5"})
     void takesEachMessageOnce(ClientKind kind) {
         TestClient receiver = clients.connect(kind, broker.tcp(), transientSession());
@@ -110,7 +107,6 @@ final class RedeliveryIT {
      * [MQTT3-4.4.0-1]
      */
     @ParameterizedTest
-    @Execution(ExecutionMode.CONCURRENT)
     @EnumSource(names = {"HIVEMQ_311", "HIVEMQ_5"})
     void deliversEachMessageOnce(ClientKind kind) {
         TestClient receiver = clients.connect(kind, link.endpoint(), durable());

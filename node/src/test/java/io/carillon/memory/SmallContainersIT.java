@@ -83,6 +83,7 @@ final class SmallContainersIT {
                         folder,
                         IntStream.range(0, NODES).mapToObj(SmallContainersIT::host).toList(),
                         List.of(
+                                Cluster.DEFAULT_SHARDS,
                                 "listeners.tls.type=mqtts",
                                 "listeners.tls.bind=" + ClusterNode.HOST + ":8883",
                                 "listeners.tls.tls.certificate=" + certificate,

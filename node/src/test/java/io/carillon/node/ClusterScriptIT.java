@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +103,7 @@ final class ClusterScriptIT {
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("output").toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("CARILLON_"));
-        builder.environment().put("CARILLON_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
+        builder.environment().put("CARILLON_JAVA_OPTS", BrokerProcess.SHORT_LIFE);
         Process process = builder.start();
         started.add(process);
         return process;

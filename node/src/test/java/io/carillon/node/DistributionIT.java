@@ -2,6 +2,7 @@ package io.carillon.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -135,6 +136,31 @@ final class DistributionIT {
 
         assertEquals(0, outcome.status, outcome.output);
         assertTrue(outcome.output.contains("version \"25"), outcome.output);
+    }
+
+    /** In that mode Java refuses to start without a cache that fits. */
+    @Test
+    void theBuildLeavesACacheForFasterStarts() throws Exception {
+        Outcome outcome =
+                launch(
+                        LAUNCHER,
+                        Map.of(
+                                "CARILLON_JAVA_OPTS",
+                                "-Xmx256m -XX:AOTMode=on -XX:+PrintCommandLineFlags -version"));
+
+        assertEquals(0, outcome.status, outcome.output);
+        assertTrue(
+                outcome.output.contains("-XX:AOTCache="),
+                Files.readString(Path.of("target/aot.log")));
+    }
+
+    @Test
+    void optionsThatDoNotFitTheCacheAreNoError() throws Exception {
+        Outcome outcome =
+                launch(LAUNCHER, Map.of("CARILLON_JAVA_OPTS", "-XX:+UseZGC -Xmx256m -version"));
+
+        assertEquals(0, outcome.status, outcome.output);
+        assertFalse(outcome.output.contains("AOT"), outcome.output);
     }
 
     @Test

@@ -26,6 +26,11 @@ public final class BrokerProcess implements AutoCloseable {
             Path.of(System.getProperty("carillon.distribution", "target/carillon"), "bin/carillon")
                     .toAbsolutePath();
 
+    /** Options of Java with which a process that lives for seconds takes least processor time. */
+    public static final String SHORT_LIFE =
+            "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions"
+                    + " -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0";
+
     private static final String READY = "carillon ready";
     private static final String LEAK = "LEAK: ";
 
@@ -34,15 +39,17 @@ public final class BrokerProcess implements AutoCloseable {
 
     private static final int DEADLINE_SECONDS = 60;
 
+    /** A leak is told with where it was allocated, and not with each access. */
     private static final String JAVA_OPTIONS =
-            "-Xmx256m -XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=";
+            SHORT_LIFE
+                    + " -Dio.netty.leakDetection.targetRecords=0 -Dio.netty.leakDetection.level=";
 
     /** A buffer that was not released is a line of the output. */
     private static final String EVERY_BUFFER = "paranoid";
 
     /** Nodes of a cluster talk all the time: with every buffer watched they take a third more. */
     private static final String SOME_BUFFERS =
-            "advanced -Dio.netty.leakDetection.samplingInterval=16";
+            "simple -Dio.netty.leakDetection.samplingInterval=16";
 
     /** Kept for messages; the oldest lines go. */
     private static final int OUTPUT_LINES_MAX = 2_000;
@@ -114,29 +121,6 @@ public final class BrokerProcess implements AutoCloseable {
             return new BrokerProcess(program, dataDir, settings, process);
         } catch (IOException e) {
             throw new UncheckedIOException("mvn package makes " + program, e);
-        }
-    }
-
-    /**
-     * Runs the program on the Java that its nodes have, to its end.
-     *
-     * @throws AssertionError if it fails; the message shows what it said
-     */
-    public static void run(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(LAUNCHER.toString()));
-        command.addAll(List.of(arguments));
-        try {
-            Process process = builder(command).start();
-            process.getOutputStream().close();
-            String printed = new String(process.getInputStream().readAllBytes(), UTF_8);
-            if (process.waitFor() != 0) {
-                throw new AssertionError(String.join(" ", command) + " failed: " + printed);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("mvn package makes " + LAUNCHER, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
         }
     }
 

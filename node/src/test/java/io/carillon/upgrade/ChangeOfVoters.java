@@ -36,7 +36,9 @@ final class ChangeOfVoters {
     static void make(int format, Path folder) throws IOException {
         try (Cluster cluster =
                 new Cluster(
-                        folder, Stream.generate(Loopback::host).limit(3).toList(), List.of(RATE))) {
+                        folder,
+                        Stream.generate(Loopback::host).limit(3).toList(),
+                        List.of(RATE, Cluster.DEFAULT_SHARDS))) {
             try {
                 cluster.start();
                 fill(cluster.node(0));

@@ -56,6 +56,7 @@ final class Nodes implements AutoCloseable {
     private static List<String> settings(Path folder, int count, boolean bridged) {
         List<String> settings = new ArrayList<>(Logins.settings(folder));
         settings.addAll(BridgeQueue.settings(bridged));
+        settings.add(Cluster.DEFAULT_SHARDS);
         settings.add("mqtt.sessionExpiryMax=never");
         settings.add("mqtt.queue.qos0WhileOffline=true");
         settings.add(count == 1 ? "cluster.enabled=false" : "cluster.zone=hall");

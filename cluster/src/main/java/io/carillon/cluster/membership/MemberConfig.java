@@ -59,7 +59,9 @@ final class MemberConfig {
                             "hazelcast.partial.member.disconnection.resolution.heartbeat.count",
                             "2"),
 
-                    // Who asks is let in at once: he asks once a second only.
+                    // It would sleep for a second, and connects when it first sends anyway.
+                    Map.entry("hazelcast.connect.all.wait.seconds", "0"),
+                    // A node that asks is let in at once: it asks once a second only.
                     Map.entry("hazelcast.wait.seconds.before.join", "0"),
                     Map.entry("hazelcast.max.wait.seconds.before.join", "5"),
                     // Parts that were apart look for each other so often.

@@ -1,5 +1,6 @@
 package io.carillon.e2e.broker;
 
+import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.OneAtATime;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -10,6 +11,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.ArgumentsProvider;
@@ -18,13 +22,16 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
  * The tests of a class run twice: with a {@link Broker} of one node, and with one of three, at
- * which each client is connected to the next node. All classes share both.
+ * which each client is connected to the next node. All classes share both and run beside each
+ * other; the tests of one run in order.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedClass(name = "{0}", autoCloseArguments = false)
 @ArgumentsSource(OnOneAndThreeNodes.Brokers.class)
 @ExtendWith(OnOneAndThreeNodes.Failures.class)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(providers = WithOwnNodes.LockOfClass.class)
 public @interface OnOneAndThreeNodes {
 
     /** The two, each started when the first test wants it. */

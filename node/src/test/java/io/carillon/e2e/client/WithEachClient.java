@@ -4,18 +4,15 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A test for each {@link ClientKind}. It runs beside others of its class, since such tests mostly
- * wait: it keeps to topics and client ids of its own.
+ * A test for each {@link ClientKind}. It shares its broker with tests that run at the same time, so
+ * it keeps to topics and client ids of its own.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest
 @EnumSource
-@Execution(ExecutionMode.CONCURRENT)
 public @interface WithEachClient {}

@@ -17,6 +17,12 @@ import java.util.stream.Stream;
  * thread.
  */
 public final class Cluster implements AutoCloseable {
+    /** More than get other voters at a time; few, since tests wait for each one that moves. */
+    public static final int SHARDS = 6;
+
+    /** The setting for as many as users have, where a test depends on that. */
+    public static final String DEFAULT_SHARDS = "cluster.shards=16";
+
     private static final int SEEDS = 3;
     private static final int PEER_PORT = 5702;
     private static final int OUTPUT_LINES_SHOWN = 60;
@@ -66,6 +72,7 @@ public final class Cluster implements AutoCloseable {
         all.add("cluster.bind=" + ClusterNode.MEMBER);
         all.add("cluster.peerBind=" + ClusterNode.HOST + ":" + PEER_PORT);
         all.add("cluster.size=" + size);
+        all.add("cluster.shards=" + SHARDS);
         all.add("cluster.seeds=" + String.join(",", seeds));
         all.addAll(settings);
         all.addAll(others);

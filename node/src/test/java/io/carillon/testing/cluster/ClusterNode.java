@@ -38,8 +38,8 @@ public final class ClusterNode implements AutoCloseable {
     private static final int MQTT_PORT = 1883;
     private static final int HTTP_PORT = 9464;
     private static final int ADMIN_PORT = 9883;
-    private static final Duration POLL = Duration.ofMillis(50);
-    private static final int HTTP_TIMEOUT_MILLIS = 2_000;
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final int HTTP_TIMEOUT_MILLIS = 10_000;
 
     private final String name;
     private final Path dataDir;
@@ -92,7 +92,7 @@ public final class ClusterNode implements AutoCloseable {
         if (isAlive()) {
             throw new IllegalStateException(name + " runs already");
         }
-        AotCache.ensure();
+
         process = BrokerProcess.launch(host.prefix(), dataDir, allSettings());
     }
 
@@ -117,6 +117,7 @@ public final class ClusterNode implements AutoCloseable {
      */
     public String command(String... options) {
         List<String> command = new ArrayList<>();
+        command.addAll(List.of("env", "CARILLON_JAVA_OPTS=" + BrokerProcess.SHORT_LIFE));
         command.add(BrokerProcess.LAUNCHER.toString());
         command.addAll(List.of("--set", "node.dataDir=" + dataDir));
         allSettings().forEach(setting -> command.addAll(List.of("--set", setting)));
