@@ -1,6 +1,5 @@
 package io.carillon.config;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,8 +17,10 @@ public record AddressConfig(
         Optional<BindAddress> publicAddress,
         BindAddress peerBind,
         Optional<BindAddress> peerPublicAddress) {
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<BindAddress> BIND =
-            Key.of(
+            KEYS.of(
                     "cluster.bind",
                     Types.BIND,
                     "127.0.0.1:5701",
@@ -27,27 +28,25 @@ public record AddressConfig(
                             + " own");
 
     static final Key<BindAddress> PUBLIC_ADDRESS =
-            Key.optional(
+            KEYS.optional(
                     "cluster.publicAddress",
                     Types.REACHABLE,
                     "10.0.0.1:5701",
                     "Where other nodes reach cluster.bind, if not there");
 
     static final Key<BindAddress> PEER_BIND =
-            Key.of(
+            KEYS.of(
                     "cluster.peerBind",
                     Types.BIND,
                     "127.0.0.1:7701",
                     "HOST:PORT for messages between nodes; port 0 for a free one");
 
     static final Key<BindAddress> PEER_PUBLIC_ADDRESS =
-            Key.optional(
+            KEYS.optional(
                     "cluster.peerPublicAddress",
                     Types.REACHABLE,
                     "10.0.0.1:7701",
                     "Where other nodes reach cluster.peerBind, if not there");
-
-    static final List<Key<?>> KEYS = List.of(BIND, PUBLIC_ADDRESS, PEER_BIND, PEER_PUBLIC_ADDRESS);
 
     static AddressConfig from(Values values) {
         return new AddressConfig(

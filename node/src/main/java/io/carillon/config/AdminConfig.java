@@ -1,7 +1,6 @@
 package io.carillon.config;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,18 +11,20 @@ import java.util.Optional;
  */
 public record AdminConfig(
         boolean enabled, BindAddress bind, Optional<Path> tokens, Optional<AdminTlsConfig> tls) {
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<Boolean> ENABLED =
-            Key.of("admin.enabled", Types.BOOLEAN, "true", "Serve the admin API, over gRPC");
+            KEYS.of("admin.enabled", Types.BOOLEAN, "true", "Serve the admin API, over gRPC");
 
     static final Key<BindAddress> BIND =
-            Key.of(
+            KEYS.of(
                     "admin.bind",
                     Types.BIND,
                     "127.0.0.1:9883",
                     "HOST:PORT of the admin API; port 0 for a free one");
 
     static final Key<Path> TOKENS =
-            Key.optional(
+            KEYS.optional(
                     "admin.tokens",
                     Types.PATH,
                     "admin-tokens",
@@ -31,26 +32,11 @@ public record AdminConfig(
                             + " the token");
 
     static final Key<Boolean> ALLOW_PLAINTEXT =
-            Key.of(
+            KEYS.of(
                     "admin.allowPlaintext",
                     Types.BOOLEAN,
                     "false",
                     "Let other hosts call without TLS; for where something else encrypts");
-
-    static final Section SECTION =
-            new Section(
-                    "admin",
-                    "The admin API, for carillonctl and others.",
-                    List.of(
-                            ENABLED,
-                            BIND,
-                            TOKENS,
-                            ALLOW_PLAINTEXT,
-                            AdminTlsConfig.CERTIFICATE,
-                            AdminTlsConfig.PRIVATE_KEY,
-                            AdminTlsConfig.PRIVATE_KEY_PASSWORD,
-                            AdminTlsConfig.CLIENT_CA,
-                            AdminTlsConfig.CLIENTS));
 
     static AdminConfig from(Values values, Problems problems) {
         AdminConfig config =
@@ -61,8 +47,7 @@ public record AdminConfig(
                         AdminTlsConfig.from(values));
         if (config.enabled) {
             AdminTlsConfig.check(values, problems);
-            config.tokens.ifPresent(
-                    file -> TlsKeys.checkReadable(TOKENS.path(), file, values, problems));
+            values.file(TOKENS, problems);
             config.check(values, problems);
         }
         return config;

@@ -22,31 +22,33 @@ public record AdminTlsConfig(
         Map<String, String> clients) {
     private static final String PREFIX = "admin.tls.";
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<Path> CERTIFICATE =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "certificate",
                     Types.PATH,
                     "server.pem",
                     "PEM file of the admin API's certificate and its chain");
 
     static final Key<Path> PRIVATE_KEY =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "privateKey",
                     Types.PATH,
                     "server.key",
                     "PEM file of the certificate's private key");
 
-    static final Key<String> PRIVATE_KEY_PASSWORD = TlsKeys.privateKeyPassword(PREFIX);
+    static final Key<String> PRIVATE_KEY_PASSWORD = KEYS.privateKeyPassword(PREFIX);
 
     static final Key<Path> CLIENT_CA =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "clientCa",
                     Types.PATH,
                     "clients-ca.pem",
                     "PEM file of the authorities that sign callers' certificates");
 
     static final Key<List<String>> CLIENTS =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "clients",
                     Types.list(
                             Types.text(
@@ -82,8 +84,7 @@ public record AdminTlsConfig(
 
     static void check(Values values, Problems problems) {
         for (Key<Path> key : List.of(CERTIFICATE, PRIVATE_KEY, CLIENT_CA)) {
-            values.find(key)
-                    .ifPresent(file -> TlsKeys.checkReadable(key.path(), file, values, problems));
+            values.file(key, problems);
         }
         need(CERTIFICATE, PRIVATE_KEY, values, problems);
         need(PRIVATE_KEY, CERTIFICATE, values, problems);

@@ -1,7 +1,5 @@
 package io.carillon.config;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,8 +21,10 @@ public record AuthConfig(
         Optional<PasswordConfig> passwords,
         Optional<JwtConfig> jwt,
         Optional<WebhookConfig> webhook) {
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<AnonymousPolicy> ALLOW_ANONYMOUS =
-            Key.of(
+            KEYS.of(
                     "auth.allowAnonymous",
                     Types.choice(AnonymousPolicy.class),
                     "loopback",
@@ -32,7 +32,7 @@ public record AuthConfig(
                             + " false if there is any other way");
 
     static final Key<ClientIdPolicy> CLIENT_ID =
-            Key.of(
+            KEYS.of(
                     "auth.clientId",
                     Types.choice(ClientIdPolicy.class),
                     "any",
@@ -40,14 +40,12 @@ public record AuthConfig(
                             + " also with more behind a character like -)");
 
     static final Key<TakeoverPolicy> TAKEOVER =
-            Key.of(
+            KEYS.of(
                     "auth.takeover",
                     Types.choice(TakeoverPolicy.class),
                     "same-user",
                     "Who gets the session that a client id has: same-user, or any who logs in with it;"
                             + " a session without a user is always for any");
-
-    static final Section SECTION = new Section("auth", "Who may connect.", keys());
 
     static AuthConfig from(Values values, Problems problems) {
         return new AuthConfig(
@@ -72,14 +70,5 @@ public record AuthConfig(
                 && (passwords.isPresent()
                         || webhook.isPresent()
                         || jwt.isPresent() && jwt.get().claims().clientId().isEmpty());
-    }
-
-    private static List<Key<?>> keys() {
-        List<Key<?>> keys = new ArrayList<>(List.of(ALLOW_ANONYMOUS, CLIENT_ID, TAKEOVER));
-        keys.addAll(List.of(PasswordConfig.FILE, PasswordConfig.FAILURES_MAX));
-        keys.addAll(CertificateConfig.ALL);
-        keys.addAll(JwtKeys.ALL);
-        keys.addAll(WebhookConfig.ALL);
-        return keys;
     }
 }

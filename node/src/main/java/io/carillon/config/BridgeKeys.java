@@ -3,7 +3,6 @@ package io.carillon.config;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Topic;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,15 +12,17 @@ import java.util.regex.Pattern;
 
 /** The keys {@code bridges.NAME.*} and what must hold among them. */
 final class BridgeKeys {
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<List<BindAddress>> REMOTES =
-            Key.optional(
+            KEYS.optional(
                     "bridges.*.remotes",
                     Types.list(Types.REACHABLE),
                     "broker-1.example.org:1883, broker-2.example.org:1883",
                     "HOST:PORT of the other broker; several are tried in turn");
 
     static final Key<List<BridgeTopic>> TOPICS =
-            Key.optional(
+            KEYS.optional(
                     "bridges.*.topics",
                     Types.list(BridgeTopic.TYPE),
                     "sensors/# out 1 \"\" plant-7/, commands/# in 1",
@@ -29,14 +30,14 @@ final class BridgeKeys {
                             + " Mosquitto");
 
     static final Key<String> PROTOCOL =
-            Key.of(
+            KEYS.of(
                     "bridges.*.protocol",
                     Types.text(Pattern.compile("5|3\\.1\\.1"), "5 or 3.1.1"),
                     "5",
                     "Version of MQTT: 5 or 3.1.1, which passes on no properties");
 
     static final Key<String> CLIENT_ID =
-            Key.optional(
+            KEYS.optional(
                     "bridges.*.clientId",
                     text("a client id"),
                     "carillon-plant",
@@ -44,39 +45,39 @@ final class BridgeKeys {
                             + " NODE-NAME");
 
     static final Key<String> USER_NAME =
-            Key.optional(
+            KEYS.optional(
                     "bridges.*.userName", text("a user name"), "plant-7", "User name for it there");
 
     static final Key<Path> PASSWORD_FILE =
-            Key.optional(
+            KEYS.optional(
                     "bridges.*.passwordFile",
                     Types.PATH,
                     "plant-password",
                     "File with the password or token for it there, read at each connection");
 
     static final Key<Boolean> CLEAN_START =
-            Key.of(
+            KEYS.of(
                     "bridges.*.cleanStart",
                     Types.BOOLEAN,
                     "false",
                     "Whether both brokers forget what it should get while they are apart");
 
     static final Key<Long> KEEP_ALIVE =
-            Key.of(
+            KEYS.of(
                     "bridges.*.keepAlive",
                     Units.millis("5s", "18h"),
                     "1m",
                     "A connection that is silent for so long is taken for broken soon after");
 
     static final Key<Integer> INFLIGHT_MAX =
-            Key.of(
+            KEYS.of(
                     "bridges.*.maxInflight",
                     Types.integer(1, BridgeConfig.INFLIGHT_MAX),
                     "500",
                     "Most unacknowledged QoS 1 and 2 messages each way");
 
     static final Key<Integer> QUEUE_MESSAGES_MAX =
-            Key.of(
+            KEYS.of(
                     "bridges.*.queue.maxMessages",
                     Types.integer(1, 100_000_000),
                     "1000000",
@@ -84,21 +85,21 @@ final class BridgeKeys {
                             + " holds");
 
     static final Key<Long> QUEUE_BYTES_MAX =
-            Key.of(
+            KEYS.of(
                     "bridges.*.queue.maxBytes",
                     Units.bytes("1KiB", "1TiB"),
                     "1GiB",
                     "Most bytes that wait for the other broker");
 
     static final Key<Long> RETRY_MAX =
-            Key.of(
+            KEYS.of(
                     "bridges.*.maxRetryDelay",
                     Units.millis("1s", "1d"),
                     "1m",
                     "Longest time until it tries to connect again; the first is a second");
 
     static final Key<String> STATE_TOPIC =
-            Key.optional(
+            KEYS.optional(
                     "bridges.*.stateTopic",
                     text("a topic"),
                     "$SYS/broker/connection/plant/state",
@@ -106,20 +107,21 @@ final class BridgeKeys {
                             + " Mosquitto has");
 
     static final Key<String> REMOTE_STATE_TOPIC =
-            Key.optional(
+            KEYS.optional(
                     "bridges.*.remoteStateTopic",
                     text("a topic"),
                     "bridges/plant-7",
                     "The same for a topic at the other broker; without it there is none");
 
-    static final Section SECTION = new Section("bridges", "Other brokers, by a name.", keys());
+    static final Section SECTION =
+            Section.of("bridges", "Other brokers, by a name.", KEYS, BridgeTlsConfig.KEYS);
 
     private BridgeKeys() {}
 
     /** The bridges, in the order in which they are given. */
     static Map<String, BridgeConfig> from(Values values, Problems problems) {
         Map<String, BridgeConfig> bridges = new LinkedHashMap<>();
-        for (String name : values.names(SECTION.name())) {
+        for (String name : values.names("bridges")) {
             one(name, values, problems).ifPresent(bridge -> bridges.put(name, bridge));
         }
         return Collections.unmodifiableMap(bridges);
@@ -130,9 +132,7 @@ final class BridgeKeys {
         Optional<List<BridgeTopic>> topics = values.find(TOPICS, TOPICS.path(name));
         boolean v5 = get(PROTOCOL, name, values).equals("5");
         Optional<String> userName = values.find(USER_NAME, USER_NAME.path(name));
-        Optional<Path> password = values.find(PASSWORD_FILE, PASSWORD_FILE.path(name));
-        password.ifPresent(
-                file -> TlsKeys.checkReadable(PASSWORD_FILE.path(name), file, values, problems));
+        Optional<Path> password = values.file(PASSWORD_FILE, PASSWORD_FILE.path(name), problems);
         if (password.isPresent() && userName.isEmpty() && !v5) {
             // [MQTT3-3.1.2-22]
             problems.add(
@@ -177,7 +177,7 @@ final class BridgeKeys {
 
     /** The same at all nodes of a cluster, since the bridge may be at any of them. */
     private static String clientId(String name, Values values) {
-        Key<String> owner = values.get(ClusterKeys.ENABLED) ? ClusterKeys.NAME : NodeConfig.NAME;
+        Key<String> owner = values.get(ClusterKeys.ENABLED) ? ClusterKeys.NAME : NodeKeys.NAME;
         return values.get(owner) + "-" + name;
     }
 
@@ -207,27 +207,5 @@ final class BridgeKeys {
 
     private static ValueType<String> text(String what) {
         return Types.text(Pattern.compile("\\P{Cntrl}{1,256}"), what + " of 1 to 256 characters");
-    }
-
-    private static List<Key<?>> keys() {
-        List<Key<?>> keys =
-                new ArrayList<>(
-                        List.of(
-                                REMOTES,
-                                TOPICS,
-                                PROTOCOL,
-                                CLIENT_ID,
-                                USER_NAME,
-                                PASSWORD_FILE,
-                                CLEAN_START,
-                                KEEP_ALIVE,
-                                INFLIGHT_MAX,
-                                QUEUE_MESSAGES_MAX,
-                                QUEUE_BYTES_MAX,
-                                RETRY_MAX,
-                                STATE_TOPIC,
-                                REMOTE_STATE_TOPIC));
-        keys.addAll(BridgeTlsConfig.ALL);
-        return keys;
     }
 }

@@ -20,17 +20,20 @@ public record BridgeTlsConfig(
         boolean verifyHost) {
     private static final String PREFIX = "bridges.*.tls.";
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<Boolean> ENABLED =
-            new Key<>(
-                    PREFIX + "enabled",
-                    Types.BOOLEAN,
-                    "false",
-                    "true",
-                    false,
-                    "Whether it connects by TLS; false if absent");
+            KEYS.add(
+                    new Key<>(
+                            PREFIX + "enabled",
+                            Types.BOOLEAN,
+                            "false",
+                            "true",
+                            Key.Kind.PLAIN,
+                            "Whether it connects by TLS; false if absent"));
 
     static final Key<Path> CA =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "ca",
                     Types.PATH,
                     "remote-ca.pem",
@@ -38,7 +41,7 @@ public record BridgeTlsConfig(
                             + " knows");
 
     static final Key<Path> CERTIFICATE =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "certificate",
                     Types.PATH,
                     "bridge.pem",
@@ -46,23 +49,20 @@ public record BridgeTlsConfig(
                             + " chain");
 
     static final Key<Path> PRIVATE_KEY =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "privateKey",
                     Types.PATH,
                     "bridge.key",
                     "PEM file of that certificate's private key");
 
-    static final Key<String> PRIVATE_KEY_PASSWORD = TlsKeys.privateKeyPassword(PREFIX);
+    static final Key<String> PRIVATE_KEY_PASSWORD = KEYS.privateKeyPassword(PREFIX);
 
     static final Key<Boolean> VERIFY_HOST =
-            Key.of(
+            KEYS.of(
                     PREFIX + "verifyHost",
                     Types.BOOLEAN,
                     "true",
                     "Whether that broker's certificate has to be for its address in remotes");
-
-    static final List<Key<?>> ALL =
-            List.of(ENABLED, CA, CERTIFICATE, PRIVATE_KEY, PRIVATE_KEY_PASSWORD, VERIFY_HOST);
 
     static Optional<BridgeTlsConfig> from(Values values, String name, Problems problems) {
         if (!values.find(ENABLED, ENABLED.path(name)).orElseThrow()) {
@@ -75,8 +75,8 @@ public record BridgeTlsConfig(
             }
             return Optional.empty();
         }
-        Optional<Path> certificate = file(CERTIFICATE, values, name, problems);
-        Optional<Path> privateKey = file(PRIVATE_KEY, values, name, problems);
+        Optional<Path> certificate = values.file(CERTIFICATE, CERTIFICATE.path(name), problems);
+        Optional<Path> privateKey = values.file(PRIVATE_KEY, PRIVATE_KEY.path(name), problems);
         if (certificate.isPresent() != privateKey.isPresent()) {
             problems.add(
                     "bridge "
@@ -90,18 +90,10 @@ public record BridgeTlsConfig(
         String password = PRIVATE_KEY_PASSWORD.path(name);
         return Optional.of(
                 new BridgeTlsConfig(
-                        file(CA, values, name, problems),
+                        values.file(CA, CA.path(name), problems),
                         certificate,
                         privateKey,
                         new KeyPassword(values.find(PRIVATE_KEY_PASSWORD, password), password),
                         values.find(VERIFY_HOST, VERIFY_HOST.path(name)).orElseThrow()));
-    }
-
-    private static Optional<Path> file(
-            Key<Path> key, Values values, String name, Problems problems) {
-        String path = key.path(name);
-        Optional<Path> file = values.find(key, path);
-        file.ifPresent(each -> TlsKeys.checkReadable(path, each, values, problems));
-        return file;
     }
 }

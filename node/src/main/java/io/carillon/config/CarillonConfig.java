@@ -2,29 +2,33 @@ package io.carillon.config;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * The whole configuration of a node. Read once, valid, immutable.
+ * The whole configuration of a node: read once, valid, immutable. A plain key is asked for by
+ * {@link #get}; keys that only make sense together come as records.
  *
+ * @param settings the values of plain keys by their paths, without secrets
  * @param listeners by name, in the order in which they open; at least one
+ * @param addresses where the nodes of a cluster reach this one
+ * @param clusterTls of the links between nodes; empty for plain connections
  * @param bridges by name; mostly none
  * @param memory what the process has of it, and for what
  */
 public record CarillonConfig(
-        NodeConfig node,
+        Map<String, Object> settings,
         Map<String, ListenerConfig> listeners,
         AuthConfig auth,
-        AclConfig acl,
-        MqttConfig mqtt,
         MqttSnConfig mqttSn,
-        StorageConfig storage,
-        ClusterConfig cluster,
+        AddressConfig addresses,
+        DiscoveryConfig discovery,
+        Optional<PeerTlsConfig> clusterTls,
         Map<String, BridgeConfig> bridges,
         AdminConfig admin,
-        HttpConfig http,
-        SysConfig sys,
         LogConfig log,
         MemoryBudget memory) {
 
@@ -32,42 +36,110 @@ public record CarillonConfig(
     static final KeyTable KEYS =
             new KeyTable(
                     List.of(
-                            NodeConfig.SECTION,
+                            Section.of("node", "This node.", NodeKeys.KEYS),
                             ListenerKeys.SECTION,
-                            AuthConfig.SECTION,
-                            AclConfig.SECTION,
-                            MqttConfig.SECTION,
-                            MqttSnConfig.SECTION,
-                            StorageConfig.SECTION,
-                            ClusterKeys.SECTION,
+                            Section.of(
+                                    "auth",
+                                    "Who may connect.",
+                                    AuthConfig.KEYS,
+                                    PasswordConfig.KEYS,
+                                    CertificateConfig.KEYS,
+                                    JwtKeys.KEYS,
+                                    WebhookConfig.KEYS),
+                            Section.of("acl", "What clients may do.", AclKeys.KEYS),
+                            Section.of(
+                                    "mqtt",
+                                    "The protocol's limits, for each client unless said otherwise.",
+                                    MqttKeys.KEYS),
+                            Section.of(
+                                    "mqttsn",
+                                    "Clients of listeners of type mqttsn and mqttsns; what holds for others does for them, too.",
+                                    MqttSnConfig.KEYS),
+                            Section.of(
+                                    "storage",
+                                    "Sessions, queues and retained messages on disk.",
+                                    StorageKeys.KEYS),
+                            Section.of(
+                                    "cluster",
+                                    "Many nodes that are one broker.",
+                                    ClusterKeys.KEYS,
+                                    AddressConfig.KEYS,
+                                    DiscoveryKeys.KEYS,
+                                    PeerTlsConfig.KEYS),
                             BridgeKeys.SECTION,
-                            AdminConfig.SECTION,
-                            HttpConfig.SECTION,
-                            SysConfig.SECTION,
-                            LogConfig.SECTION));
+                            Section.of(
+                                    "admin",
+                                    "The admin API, for carillonctl and others.",
+                                    AdminConfig.KEYS,
+                                    AdminTlsConfig.KEYS),
+                            Section.of(
+                                    "http",
+                                    "Metrics for Prometheus and health checks.",
+                                    HttpKeys.KEYS),
+                            Section.of("sys", "The broker's own topics, $SYS.", SysKeys.KEYS),
+                            Section.of("log", "The log on standard output.", LogConfig.KEYS)));
 
     static CarillonConfig from(Values values, MemoryBudget memory, Problems problems) {
-        StorageConfig storage = StorageConfig.from(values);
+        Map<String, Object> settings = new TreeMap<>();
+        for (Key<?> key : KEYS.all()) {
+            if (!key.isNamed() && !key.secret()) {
+                values.find(key).ifPresent(value -> settings.put(key.path(), value));
+            }
+        }
+        NodeKeys.check(values, problems);
+        values.file(AclKeys.FILE, problems);
+        ClusterKeys.check(values, problems);
         return new CarillonConfig(
-                NodeConfig.from(values, problems),
+                Collections.unmodifiableMap(settings),
                 ListenerKeys.from(values, problems),
                 AuthConfig.from(values, problems),
-                AclConfig.from(values, problems),
-                MqttConfig.from(values),
                 MqttSnConfig.from(values, problems),
-                storage,
-                ClusterKeys.from(values, problems),
+                AddressConfig.from(values),
+                DiscoveryKeys.from(values),
+                PeerTlsConfig.from(values),
                 BridgeKeys.from(values, problems),
                 AdminConfig.from(values, problems),
-                HttpConfig.from(values),
-                SysConfig.from(values),
                 LogConfig.from(values),
-                memory.with(storage));
+                memory.withStore(
+                        values.get(StorageKeys.BLOCK_CACHE),
+                        values.get(StorageKeys.WRITE_BUFFERS)));
     }
 
-    /** Where backups are made. */
+    /** The value of a key that has a default. */
+    public <T> T get(Key<T> key) {
+        return find(key)
+                .orElseThrow(() -> new IllegalArgumentException(key.path() + " has no default"));
+    }
+
+    /** The value of a key, if it is given or has a default. */
+    @SuppressWarnings("unchecked") // each value was read by the type of its key
+    public <T> Optional<T> find(Key<T> key) {
+        return Optional.ofNullable((T) settings.get(key.path()));
+    }
+
+    /** The settings that all nodes of a cluster should have alike, as they are written, by path. */
+    public Map<String, String> clusterWide() {
+        Map<String, String> texts = new TreeMap<>();
+        for (Key<?> key : KEYS.all()) {
+            if (key.kind() == Key.Kind.CLUSTER_WIDE) {
+                texts.put(key.path(), text(key));
+            }
+        }
+        return texts;
+    }
+
+    private <T> String text(Key<T> key) {
+        return key.type().format(get(key));
+    }
+
+    /** The folder of all that the node stores. */
+    public Path dataDir() {
+        return get(NodeKeys.DATA_DIR);
+    }
+
+    /** The folder of backups. */
     public Path backupDir() {
-        return storage.backupDir().orElse(node.dataDir().resolve("backups"));
+        return find(StorageKeys.BACKUP_DIR).orElse(dataDir().resolve("backups"));
     }
 
     /** True if there is a way to connect as a user; all clients are anonymous without one. */
@@ -122,7 +194,7 @@ public record CarillonConfig(
                 }
             }
             case TRUE -> {
-                if (reachable && acl.file().isEmpty()) {
+                if (reachable && find(AclKeys.FILE).isEmpty()) {
                     warnings.add(
                             "auth.allowAnonymous is true: whoever reaches the listeners can"
                                     + " publish and subscribe to everything");
@@ -130,9 +202,13 @@ public record CarillonConfig(
             }
         }
         auth.jwt().ifPresent(jwt -> warnings.addAll(jwt.warnings()));
-        warnings.addAll(cluster.warnings());
+        if (get(ClusterKeys.ENABLED)) {
+            warnings.addAll(
+                    ClusterKeys.warnings(
+                            get(ClusterKeys.SIZE), addresses, discovery, clusterTls.isPresent()));
+        }
         warnings.addAll(memory.warnings());
-        if (mqtt.packet().packetBytesMax() == memory.packetBytesMax()) {
+        if (get(MqttKeys.MAX_PACKET_SIZE) == memory.packetBytesMax()) {
             warnings.add(
                     "mqtt.maxPacketSize is %d bytes, the most for which this node has memory"
                             .formatted(memory.packetBytesMax()));

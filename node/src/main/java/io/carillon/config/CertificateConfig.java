@@ -1,6 +1,5 @@
 package io.carillon.config;
 
-import java.util.List;
 
 /**
  * What the certificates of clients say, where a listener asks for them.
@@ -9,8 +8,10 @@ import java.util.List;
  * @param clientId what the client id has to be; NONE for any
  */
 public record CertificateConfig(CertificateName userName, CertificateName clientId) {
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<CertificateName> USER_NAME =
-            Key.of(
+            KEYS.of(
                     "auth.certificate.userName",
                     Types.choice(CertificateName.class),
                     "cn",
@@ -18,13 +19,11 @@ public record CertificateConfig(CertificateName userName, CertificateName client
                             + " if a password is needed too");
 
     static final Key<CertificateName> CLIENT_ID =
-            Key.of(
+            KEYS.of(
                     "auth.certificate.clientId",
                     Types.choice(CertificateName.class),
                     "none",
                     "Client id that a certificate is for: one of the same; none for any");
-
-    static final List<Key<?>> ALL = List.of(USER_NAME, CLIENT_ID);
 
     static CertificateConfig from(Values values) {
         return new CertificateConfig(values.get(USER_NAME), values.get(CLIENT_ID));

@@ -17,66 +17,65 @@ final class DiscoveryKeys {
                     Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"),
                     "a name in Kubernetes: 1 to 63 lower-case letters, digits or '-'");
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<Way> WAY =
-            Key.of(
+            KEYS.of(
                     "cluster.discovery",
                     Types.choice(Way.class),
                     "seeds",
                     "How nodes find each other: seeds, dns or kubernetes");
 
     static final Key<List<BindAddress>> SEEDS =
-            Key.optional(
+            KEYS.optional(
                     "cluster.seeds",
                     Types.list(Types.REACHABLE),
                     "10.0.0.1:5701, 10.0.0.2:5701, 10.0.0.3:5701",
                     "cluster.bind of nodes to ask, this one's may be among them; for seeds");
 
     static final Key<String> DNS_NAME =
-            Key.optional(
+            KEYS.optional(
                     "cluster.dns.name",
                     Types.text(Pattern.compile("[A-Za-z0-9._-]{1,253}"), "a DNS name"),
                     "carillon-nodes.example.org",
                     "Name that resolves to the addresses of all nodes, ready or not; for dns");
 
     static final Key<Integer> DNS_PORT =
-            Key.optional(
+            KEYS.optional(
                     "cluster.dns.port",
                     Types.integer(1, 65_535),
                     "5701",
                     "Port of cluster.bind at all of them; without it that of this node");
 
     static final Key<String> NAMESPACE =
-            Key.optional(
+            KEYS.optional(
                     "cluster.kubernetes.namespace",
                     LABEL,
                     "default",
                     "Namespace of the service; for kubernetes");
 
     static final Key<String> SERVICE =
-            Key.optional(
+            KEYS.optional(
                     "cluster.kubernetes.service",
                     LABEL,
                     "carillon-nodes",
                     "Headless service whose endpoints are the nodes; for kubernetes");
 
     static final Key<Integer> KUBERNETES_PORT =
-            Key.optional(
+            KEYS.optional(
                     "cluster.kubernetes.port",
                     Types.integer(1, 65_535),
                     "5701",
                     "Port of cluster.bind at all of them; without it that of this node");
 
     static final Key<String> URL =
-            Key.of(
+            KEYS.of(
                     "cluster.kubernetes.url",
                     Types.text(
                             Pattern.compile("https?://[^\\s/]+[^\\s]*"),
                             "a URL such as https://kubernetes.default.svc"),
                     "https://kubernetes.default.svc",
                     "The Kubernetes API");
-
-    static final List<Key<?>> ALL =
-            List.of(WAY, SEEDS, DNS_NAME, DNS_PORT, NAMESPACE, SERVICE, KUBERNETES_PORT, URL);
 
     private DiscoveryKeys() {}
 

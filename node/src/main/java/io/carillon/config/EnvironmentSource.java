@@ -55,7 +55,7 @@ final class EnvironmentSource {
 
     private Optional<String> path(String variable) {
         // Where two keys could be meant, the longer key leaves the shorter name.
-        return keys().stream()
+        return table.all().stream()
                 .sorted(Comparator.comparingInt((Key<?> key) -> key.path().length()).reversed())
                 .flatMap(key -> path(variable, key).stream())
                 .findFirst();
@@ -96,15 +96,11 @@ final class EnvironmentSource {
         String[] segments = variable.split("_", 4);
         String name = segments.length == 4 ? segments[2] : "NAME";
         List<String> variables = new ArrayList<>();
-        for (Key<?> key : keys()) {
+        for (Key<?> key : table.all()) {
             variables.add(Key.variable(key.path(name)));
         }
         return Nearest.of(variable, variables)
                 .map(nearest -> "did you mean " + nearest + "?")
                 .orElse("node.dataDir, for example, is CARILLON_NODE_DATADIR");
-    }
-
-    private List<Key<?>> keys() {
-        return table.sections().stream().<Key<?>>flatMap(s -> s.keys().stream()).toList();
     }
 }

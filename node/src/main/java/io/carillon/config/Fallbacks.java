@@ -7,12 +7,16 @@ import java.util.Set;
 final class Fallbacks {
     /** Each of these switches on a check of clients. */
     private static final List<Key<?>> CHECKS =
-            List.of(PasswordConfig.FILE, JwtKeys.KEYS, JwtKeys.SECRET_FILE, WebhookConfig.URL);
+            List.of(
+                    PasswordConfig.FILE,
+                    JwtKeys.PUBLIC_KEYS,
+                    JwtKeys.SECRET_FILE,
+                    WebhookConfig.URL);
 
     private Fallbacks() {}
 
     static void fill(Values values, String hostName, MemoryBudget memory) {
-        values.putIfAbsent(new Setting(NodeConfig.NAME.path(), nameOf(hostName), Origin.DEFAULT));
+        values.putIfAbsent(new Setting(NodeKeys.NAME.path(), nameOf(hostName), Origin.DEFAULT));
         Set<String> given = values.names("listeners");
         // Whoever only moves a standard listener to another address need not repeat its type.
         if (given.isEmpty() || given.contains("tcp")) {
@@ -25,19 +29,19 @@ final class Fallbacks {
             values.putIfAbsent(
                     new Setting(AuthConfig.ALLOW_ANONYMOUS.path(), "false", Origin.DEFAULT));
         }
-        size(values, StorageConfig.BLOCK_CACHE, memory.blockCacheBytes());
-        size(values, StorageConfig.WRITE_BUFFERS, memory.writeBufferBytes());
-        bound(values, PacketConfig.PACKET_BYTES_MAX, memory.packetBytesMax());
-        size(values, FlowConfig.OUTBOUND_BYTES_MAX, memory.outboundBytes());
-        size(values, SessionConfig.BYTES_MAX, memory.sessionBytes());
+        size(values, StorageKeys.BLOCK_CACHE, memory.blockCacheBytes());
+        size(values, StorageKeys.WRITE_BUFFERS, memory.writeBufferBytes());
+        bound(values, MqttKeys.MAX_PACKET_SIZE, memory.packetBytesMax());
+        size(values, MqttKeys.OUTBOUND_MAX_BYTES, memory.outboundBytes());
+        size(values, MqttKeys.SESSIONS_MAX_BYTES, memory.sessionBytes());
     }
 
     /** A packet larger than the memory would end the node: it takes the largest that may be. */
-    private static void bound(Values values, Key<Long> key, long max) {
+    private static void bound(Values values, Key<Integer> key, long max) {
         if (values.get(key) > max) {
             Origin given = values.origin(key.path());
             String remark = given + " has more than this node's memory allows";
-            values.put(new Setting(key.path(), key.type().format(max), new Origin(remark)));
+            values.put(new Setting(key.path(), key.type().format((int) max), new Origin(remark)));
         }
     }
 
@@ -65,6 +69,6 @@ final class Fallbacks {
     /** The first label of the host's name, or {@code carillon} where that is no node name. */
     private static String nameOf(String hostName) {
         String label = hostName.split("\\.", 2)[0];
-        return NodeConfig.NAME_FORM.matcher(label).matches() ? label : "carillon";
+        return NodeKeys.NAME_FORM.matcher(label).matches() ? label : "carillon";
     }
 }

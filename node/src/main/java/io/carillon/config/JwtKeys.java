@@ -38,8 +38,10 @@ final class JwtKeys {
                 }
             };
 
-    static final Key<String> KEYS =
-            Key.optional(
+    static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<String> PUBLIC_KEYS =
+            KEYS.optional(
                     PREFIX + "keys",
                     PLACE,
                     "https://login.example.org/keys",
@@ -47,7 +49,7 @@ final class JwtKeys {
                             + " file");
 
     static final Key<Path> KEYS_CA =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "keysCa",
                     Types.PATH,
                     "issuer-ca.pem",
@@ -55,7 +57,7 @@ final class JwtKeys {
                             + " knows");
 
     static final Key<Long> KEYS_REFRESH =
-            Key.of(
+            KEYS.of(
                     PREFIX + "keysRefresh",
                     Units.millis("10s", "1d"),
                     "10m",
@@ -63,14 +65,14 @@ final class JwtKeys {
                             + " once");
 
     static final Key<Path> SECRET_FILE =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "secretFile",
                     Types.PATH,
                     "issuer-secret",
                     "File of the secret for HS256, HS384 and HS512, without its line end");
 
     static final Key<List<String>> ALGORITHMS =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "algorithms",
                     Types.list(
                             Types.text(
@@ -81,14 +83,14 @@ final class JwtKeys {
                     "Signatures that are accepted; all others are refused");
 
     static final Key<String> ISSUER =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "issuer",
                     Types.text(Pattern.compile("\\S{1,1000}"), "an issuer, without spaces"),
                     "https://login.example.org",
                     "Who has to have made the token (iss)");
 
     static final Key<List<String>> AUDIENCE =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "audience",
                     Types.list(
                             Types.text(
@@ -97,31 +99,31 @@ final class JwtKeys {
                     "Whom the token has to be for (aud); one of these is enough");
 
     static final Key<Long> CLOCK_SKEW =
-            Key.of(
+            KEYS.of(
                     PREFIX + "clockSkew",
                     Units.millis("0", "5m"),
                     "30s",
                     "How far the issuer's clock may be from this node's");
 
     static final Key<String> USER_CLAIM =
-            Key.of(PREFIX + "userClaim", CLAIM, "sub", "Claim of the user name");
+            KEYS.of(PREFIX + "userClaim", CLAIM, "sub", "Claim of the user name");
 
     static final Key<String> CLIENT_ID_CLAIM =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "clientIdClaim",
                     CLAIM,
                     "client_id",
                     "Claim of the only client id that a token is for");
 
     static final Key<String> GROUPS_CLAIM =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "groupsClaim",
                     CLAIM,
                     "realm_access.roles",
                     "Claim of the user's groups; a dot leads into an object");
 
     static final Key<String> PUBLISH_CLAIM =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "publishClaim",
                     CLAIM,
                     "mqtt.publish",
@@ -129,40 +131,24 @@ final class JwtKeys {
                             + " nothing");
 
     static final Key<String> SUBSCRIBE_CLAIM =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "subscribeClaim",
                     CLAIM,
                     "mqtt.subscribe",
                     "Claim of the only topics to subscribe to; likewise");
 
-    static final List<Key<?>> ALL =
-            List.of(
-                    KEYS,
-                    KEYS_CA,
-                    KEYS_REFRESH,
-                    SECRET_FILE,
-                    ALGORITHMS,
-                    ISSUER,
-                    AUDIENCE,
-                    CLOCK_SKEW,
-                    USER_CLAIM,
-                    CLIENT_ID_CLAIM,
-                    GROUPS_CLAIM,
-                    PUBLISH_CLAIM,
-                    SUBSCRIBE_CLAIM);
-
     private JwtKeys() {}
 
     /** Empty if no keys are named. */
     static Optional<JwtConfig> from(Values values, Problems problems) {
-        if (!values.isGiven(KEYS.path()) && !values.isGiven(SECRET_FILE.path())) {
+        if (!values.isGiven(PUBLIC_KEYS.path()) && !values.isGiven(SECRET_FILE.path())) {
             refuseWithoutKeys(values, problems);
             return Optional.empty();
         }
         check(values, problems);
         return Optional.of(
                 new JwtConfig(
-                        values.find(KEYS).map(place -> publicKeys(place, values)),
+                        values.find(PUBLIC_KEYS).map(place -> publicKeys(place, values)),
                         values.find(SECRET_FILE),
                         values.find(ALGORITHMS).orElse(List.of()),
                         values.find(ISSUER),
@@ -191,13 +177,13 @@ final class JwtKeys {
 
     /** Whoever sets the issuer and no keys believes that tokens are checked. */
     private static void refuseWithoutKeys(Values values, Problems problems) {
-        for (Key<?> key : ALL) {
+        for (Key<?> key : KEYS.all()) {
             if (key.standard() == null && values.isGiven(key.path())) {
                 problems.add(
                         values.origin(key.path()),
                         key.path()
                                 + " needs keys that verify tokens: set "
-                                + KEYS.path()
+                                + PUBLIC_KEYS.path()
                                 + " or "
                                 + SECRET_FILE.path());
                 return;
@@ -206,11 +192,10 @@ final class JwtKeys {
     }
 
     private static void check(Values values, Problems problems) {
-        Optional<Path> keysFile = values.find(KEYS).filter(at -> !isUrl(at)).map(Path::of);
-        keysFile.ifPresent(file -> TlsKeys.checkReadable(KEYS.path(), file, values, problems));
+        Optional<Path> keysFile = values.find(PUBLIC_KEYS).filter(at -> !isUrl(at)).map(Path::of);
+        keysFile.ifPresent(file -> values.requireReadable(PUBLIC_KEYS.path(), file, problems));
         for (Key<Path> key : List.of(KEYS_CA, SECRET_FILE)) {
-            values.find(key)
-                    .ifPresent(file -> TlsKeys.checkReadable(key.path(), file, values, problems));
+            values.file(key, problems);
         }
         List<String> algorithms = values.find(ALGORITHMS).orElse(List.of());
         if (algorithms.isEmpty()) {
@@ -219,7 +204,7 @@ final class JwtKeys {
         }
         long hmac = algorithms.stream().filter(each -> each.startsWith("HS")).count();
         together(SECRET_FILE, hmac > 0, "HS256", values, problems);
-        together(KEYS, hmac < algorithms.size(), "ES256", values, problems);
+        together(PUBLIC_KEYS, hmac < algorithms.size(), "ES256", values, problems);
     }
 
     /** A key without its algorithms verifies nothing, and the other way round. */

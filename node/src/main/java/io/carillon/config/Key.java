@@ -10,30 +10,28 @@ import org.jspecify.annotations.Nullable;
  * @param type what it takes
  * @param standard the text of its default in canonical form, or null if it has none
  * @param example the default, or a value that shows what the key takes
- * @param secret true if its value must not be shown
+ * @param kind what else holds for it
  * @param comment one line that says what it does, without a full stop at its end
  */
-record Key<T>(
+public record Key<T>(
         String path,
         ValueType<T> type,
         @Nullable String standard,
         String example,
-        boolean secret,
+        Kind kind,
         String comment) {
 
-    /** A key with a default. */
-    static <T> Key<T> of(String path, ValueType<T> type, String standard, String comment) {
-        return new Key<>(path, type, standard, standard, false, comment);
+    /** Kinds of keys. */
+    public enum Kind {
+        PLAIN,
+        /** Its value is never shown. */
+        SECRET,
+        /** The leader of a shard applies its own value, so nodes compare theirs. */
+        CLUSTER_WIDE
     }
 
-    /** A key that is absent unless it is given. */
-    static <T> Key<T> optional(String path, ValueType<T> type, String example, String comment) {
-        return new Key<>(path, type, null, example, false, comment);
-    }
-
-    /** A key that is absent unless it is given, and whose value is never shown. */
-    static <T> Key<T> secret(String path, ValueType<T> type, String comment) {
-        return new Key<>(path, type, null, "secret", true, comment);
+    boolean secret() {
+        return kind == Kind.SECRET;
     }
 
     /** The path with the user's name in place of {@code *}. */

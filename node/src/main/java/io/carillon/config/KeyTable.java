@@ -42,6 +42,10 @@ final class KeyTable {
         return sections;
     }
 
+    List<Key<?>> all() {
+        return sections.stream().<Key<?>>flatMap(section -> section.keys().stream()).toList();
+    }
+
     /** The keys of a section whose paths hold a name that the user chooses. */
     List<Key<?>> named(String section) {
         return namedBySection.getOrDefault(section, List.of());

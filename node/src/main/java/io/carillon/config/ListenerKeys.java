@@ -1,18 +1,18 @@
 package io.carillon.config;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The keys {@code listeners.NAME.*} and what must hold among them. */
 final class ListenerKeys {
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<ListenerType> TYPE =
-            Key.optional(
+            KEYS.optional(
                     "listeners.*.type",
                     Types.choice(ListenerType.class),
                     "mqtt",
@@ -20,7 +20,7 @@ final class ListenerKeys {
                             + " (MQTT-SN by UDP) or mqttsns (MQTT-SN, DTLS)");
 
     static final Key<BindAddress> BIND =
-            Key.optional(
+            KEYS.optional(
                     "listeners.*.bind",
                     Types.BIND,
                     "0.0.0.0:1883",
@@ -28,17 +28,19 @@ final class ListenerKeys {
                             + " one");
 
     static final Key<String> PATH =
-            Key.of(
+            KEYS.of(
                     "listeners.*.path",
                     Types.text(Pattern.compile("/[A-Za-z0-9._~/-]{0,255}"), "a path such as /mqtt"),
                     "/mqtt",
                     "Path of the WebSocket, for ws and wss");
 
     static final Section SECTION =
-            new Section(
+            Section.of(
                     "listeners",
                     "Where clients connect, by a name of your choice; with none at all the first two.",
-                    keys());
+                    KEYS,
+                    TlsKeys.KEYS,
+                    ProxyKeys.KEYS);
 
     private ListenerKeys() {}
 
@@ -71,10 +73,10 @@ final class ListenerKeys {
             return type.isWebSocket();
         }
         if (type.isDatagram()
-                && (TlsKeys.OF_STREAMS.contains(key) || ProxyKeys.ALL.contains(key))) {
+                && (TlsKeys.OF_STREAMS.contains(key) || ProxyKeys.KEYS.contains(key))) {
             return false;
         }
-        return type.isTls() || !TlsKeys.ALL.contains(key);
+        return type.isTls() || !TlsKeys.KEYS.contains(key);
     }
 
     private static Optional<ListenerConfig> one(String name, Values values, Problems problems) {
@@ -106,12 +108,5 @@ final class ListenerKeys {
         if (value.isEmpty()) {
             problems.add("listener " + name + " needs " + key.path(name) + ": " + key.comment());
         }
-    }
-
-    private static List<Key<?>> keys() {
-        List<Key<?>> keys = new ArrayList<>(List.of(TYPE, BIND, PATH));
-        keys.addAll(TlsKeys.ALL);
-        keys.addAll(ProxyKeys.ALL);
-        return keys;
     }
 }

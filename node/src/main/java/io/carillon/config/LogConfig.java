@@ -17,21 +17,21 @@ public record LogConfig(Format format, Level level) {
         TRACE
     }
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<Format> FORMAT =
-            Key.of(
+            KEYS.of(
                     "log.format",
                     Types.choice(Format.class),
                     "text",
                     "Form of a line: text or json");
 
     static final Key<Level> LEVEL =
-            Key.of(
+            KEYS.of(
                     "log.level",
                     Types.choice(Level.class),
                     "info",
                     "Least important lines to write: error, warn, info, debug or trace");
-
-    static final Section SECTION = Section.of("log", "The log on standard output.", FORMAT, LEVEL);
 
     static LogConfig from(Values values) {
         return new LogConfig(values.get(FORMAT), values.get(LEVEL));

@@ -86,13 +86,8 @@ public record MemoryBudget(
     }
 
     /** The same with these sizes, which somebody may have chosen. */
-    MemoryBudget with(StorageConfig storage) {
-        return new MemoryBudget(
-                totalBytes,
-                heapBytes,
-                bufferBytes,
-                storage.blockCacheBytes(),
-                storage.writeBuffersBytes());
+    MemoryBudget withStore(long blockCache, long writeBuffers) {
+        return new MemoryBudget(totalBytes, heapBytes, bufferBytes, blockCache, writeBuffers);
     }
 
     /** What a bound in the heap is here that is of this size where there is much memory. */

@@ -38,57 +38,59 @@ public record MqttSnConfig(
             Types.text(
                     Pattern.compile("[^,=\\p{Cntrl}]{1,256}"), "a user name without ',' and '='");
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<Integer> GATEWAY_ID =
-            Key.of(
+            KEYS.of(
                     "mqttsn.gatewayId",
                     Types.integer(1, 255),
                     "1",
                     "What this gateway is called; another number for each one that clients can find");
 
     static final Key<Long> MESSAGE_BYTES_MAX =
-            Key.of(
+            KEYS.of(
                     "mqttsn.maxMessageSize",
                     Units.bytes("128", "60000"),
                     "1200",
                     "Largest packet, in one datagram; a message with its topic has to fit into it");
 
     static final Key<Long> RETRY_TIME =
-            Key.of(
+            KEYS.of(
                     "mqttsn.retryTime",
                     Units.millis("250ms", "10m"),
                     "10s",
                     "Time until a packet that a client has not answered is sent again");
 
     static final Key<Integer> RETRIES_MAX =
-            Key.of(
+            KEYS.of(
                     "mqttsn.retries",
                     Types.integer(0, 20),
                     "4",
                     "How often it is sent again until the client counts as lost");
 
     static final Key<Integer> TOPICS_MAX =
-            Key.of(
+            KEYS.of(
                     "mqttsn.maxTopicsPerClient",
                     Types.integer(8, 10_000),
                     "256",
                     "Topic ids of one client; beyond, the one that was not used for longest goes");
 
     static final Key<Long> HELD_BYTES_MAX =
-            Key.of(
+            KEYS.of(
                     "mqttsn.heldBytes",
                     Units.bytes("1KiB", "64MiB"),
                     "16KiB",
                     "QoS 0 messages that wait for a client that sleeps or is slow; the oldest go");
 
     static final Key<Long> DATAGRAM_RATE_MAX =
-            Key.of(
+            KEYS.of(
                     "mqttsn.datagramRate",
                     Units.orWord("off", 0, Units.count(1, 10_000_000)),
                     "off",
                     "Most datagrams a second from one address; further ones are dropped");
 
     static final Key<List<String>> PREDEFINED_TOPICS =
-            Key.optional(
+            KEYS.optional(
                     "mqttsn.predefinedTopics",
                     Types.list(
                             Types.text(
@@ -98,7 +100,7 @@ public record MqttSnConfig(
                     "Topics with ids that all clients know without asking, ID=TOPIC");
 
     static final Key<List<String>> USERS =
-            Key.optional(
+            KEYS.optional(
                     "mqttsn.users",
                     Types.list(
                             Types.text(
@@ -109,7 +111,7 @@ public record MqttSnConfig(
                     "Users that client ids stand for, CLIENTID=USER: MQTT-SN has no passwords");
 
     static final Key<String> OPEN_PUBLISHER =
-            Key.optional(
+            KEYS.optional(
                     "mqttsn.openPublisher",
                     USER,
                     "sensors",
@@ -117,35 +119,18 @@ public record MqttSnConfig(
                             + " one they are dropped");
 
     static final Key<BindAddress> ADVERTISE_TO =
-            Key.optional(
+            KEYS.optional(
                     "mqttsn.advertise.address",
                     Types.REACHABLE,
                     "192.168.1.255:1884",
                     "Broadcast address at which clients are told of this gateway");
 
     static final Key<Long> ADVERTISE_INTERVAL =
-            Key.of(
+            KEYS.of(
                     "mqttsn.advertise.interval",
                     Units.millis("1s", "65535s"),
                     "15m",
                     "Time between two of these");
-
-    static final Section SECTION =
-            Section.of(
-                    "mqttsn",
-                    "Clients of listeners of type mqttsn and mqttsns; what holds for others does for them, too.",
-                    GATEWAY_ID,
-                    MESSAGE_BYTES_MAX,
-                    RETRY_TIME,
-                    RETRIES_MAX,
-                    TOPICS_MAX,
-                    HELD_BYTES_MAX,
-                    DATAGRAM_RATE_MAX,
-                    PREDEFINED_TOPICS,
-                    USERS,
-                    OPEN_PUBLISHER,
-                    ADVERTISE_TO,
-                    ADVERTISE_INTERVAL);
 
     static MqttSnConfig from(Values values, Problems problems) {
         Map<Integer, String> topics = new LinkedHashMap<>();

@@ -9,8 +9,10 @@ import java.util.Optional;
  * @param file of lines USER:HASH
  */
 public record PasswordConfig(Path file) {
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<Path> FILE =
-            Key.optional(
+            KEYS.optional(
                     "auth.passwords.file",
                     Types.PATH,
                     "mqtt-users",
@@ -18,7 +20,7 @@ public record PasswordConfig(Path file) {
                             + " user and mosquitto_passwd write it");
 
     static final Key<Integer> FAILURES_MAX =
-            Key.of(
+            KEYS.of(
                     "auth.passwords.failuresMax",
                     Types.integer(1, 1_000_000),
                     "10",
@@ -27,8 +29,6 @@ public record PasswordConfig(Path file) {
                             + " address, or a user, in all");
 
     static Optional<PasswordConfig> from(Values values, Problems problems) {
-        Optional<Path> file = values.find(FILE);
-        file.ifPresent(each -> TlsKeys.checkReadable(FILE.path(), each, values, problems));
-        return file.map(PasswordConfig::new);
+        return values.file(FILE, problems).map(PasswordConfig::new);
     }
 }

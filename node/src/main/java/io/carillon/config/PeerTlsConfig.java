@@ -15,24 +15,26 @@ public record PeerTlsConfig(
         Path certificate, Path privateKey, KeyPassword privateKeyPassword, Path authority) {
     private static final String PREFIX = "cluster.tls.";
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<Path> CERTIFICATE =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "certificate",
                     Types.PATH,
                     "node.pem",
                     "PEM file of this node's certificate and its chain, for cluster.peerBind");
 
     static final Key<Path> PRIVATE_KEY =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "privateKey",
                     Types.PATH,
                     "node.key",
                     "PEM file of the certificate's private key");
 
-    static final Key<String> PRIVATE_KEY_PASSWORD = TlsKeys.privateKeyPassword(PREFIX);
+    static final Key<String> PRIVATE_KEY_PASSWORD = KEYS.privateKeyPassword(PREFIX);
 
     static final Key<Path> AUTHORITY =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "authority",
                     Types.PATH,
                     "nodes-ca.pem",
@@ -59,10 +61,7 @@ public record PeerTlsConfig(
     static void check(Values values, Problems problems) {
         boolean any = FILES.stream().anyMatch(key -> values.isGiven(key.path()));
         for (Key<Path> key : FILES) {
-            Optional<Path> file = values.find(key);
-            if (file.isPresent()) {
-                TlsKeys.checkReadable(key.path(), file.get(), values, problems);
-            } else if (any) {
+            if (values.file(key, problems).isEmpty() && any) {
                 problems.add("cluster.tls needs " + key.path() + ": " + key.comment());
             }
         }

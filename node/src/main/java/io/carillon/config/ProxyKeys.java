@@ -8,8 +8,10 @@ import java.util.Optional;
 final class ProxyKeys {
     private static final String PREFIX = "listeners.*.proxy.";
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<List<Network>> NETWORKS =
-            Key.optional(
+            KEYS.optional(
                     PREFIX + "networks",
                     Types.list(Types.NETWORK),
                     "10.0.0.0/24",
@@ -17,13 +19,11 @@ final class ProxyKeys {
                             + " client is; nobody else can connect then");
 
     static final Key<Boolean> CERTIFICATES =
-            Key.of(
+            KEYS.of(
                     PREFIX + "certificates",
                     Types.BOOLEAN,
                     "false",
                     "Where they end TLS: believe them the name (cn) in the client's certificate");
-
-    static final List<Key<?>> ALL = List.of(NETWORKS, CERTIFICATES);
 
     private ProxyKeys() {}
 

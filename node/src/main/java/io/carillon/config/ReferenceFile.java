@@ -65,7 +65,7 @@ final class ReferenceFile {
     private static void sample(
             YamlWriter yaml, String name, ListenerType type, String bind, Set<Key<?>> explained) {
         for (Key<?> key : ListenerKeys.SECTION.keys()) {
-            boolean shown = name.equals(BALANCED) || !ProxyKeys.ALL.contains(key);
+            boolean shown = name.equals(BALANCED) || !ProxyKeys.KEYS.contains(key);
             if (shown && ListenerKeys.applies(key, type)) {
                 String text = key.example();
                 if (key.equals(ListenerKeys.TYPE)) {

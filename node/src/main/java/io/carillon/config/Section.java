@@ -1,6 +1,7 @@
 package io.carillon.config;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A top-level part of the configuration and its keys, in the order in which they are shown.
@@ -18,7 +19,8 @@ record Section(String name, String comment, List<Key<?>> keys) {
         }
     }
 
-    static Section of(String name, String comment, Key<?>... keys) {
-        return new Section(name, comment, List.of(keys));
+    static Section of(String name, String comment, KeyGroup... groups) {
+        return new Section(
+                name, comment, Stream.of(groups).flatMap(each -> each.all().stream()).toList());
     }
 }

@@ -91,6 +91,26 @@ final class Units {
         };
     }
 
+    /** The same type, for bounds that fit an int. */
+    static ValueType<Integer> asInt(ValueType<Long> type) {
+        return new ValueType<>() {
+            @Override
+            public Integer parse(String text) throws InvalidValue {
+                return Math.toIntExact(type.parse(text));
+            }
+
+            @Override
+            public String format(Integer value) {
+                return type.format(value.longValue());
+            }
+
+            @Override
+            public List<String> takes() {
+                return type.takes();
+            }
+        };
+    }
+
     /** A whole number in a range; underscores may group its digits. */
     static long number(String text, long min, long max) throws InvalidValue {
         if (!NUMBER.matcher(text).matches()) {

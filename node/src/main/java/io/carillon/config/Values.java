@@ -1,5 +1,7 @@
 package io.carillon.config;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -40,6 +42,24 @@ final class Values {
             return text == null ? Optional.empty() : Optional.of(key.type().parse(text));
         } catch (InvalidValue e) {
             throw new IllegalStateException(path + " was not checked: " + e.getMessage(), e);
+        }
+    }
+
+    /** The file that a key names, if any; adds a problem unless this process may read it. */
+    Optional<Path> file(Key<Path> key, Problems problems) {
+        return file(key, key.path(), problems);
+    }
+
+    /** The same for a named key. */
+    Optional<Path> file(Key<Path> key, String path, Problems problems) {
+        Optional<Path> file = find(key, path);
+        file.ifPresent(each -> requireReadable(path, each, problems));
+        return file;
+    }
+
+    void requireReadable(String path, Path file, Problems problems) {
+        if (!(Files.isRegularFile(file) && Files.isReadable(file))) {
+            problems.add(origin(path), path + ": no readable file at " + file.toAbsolutePath());
         }
     }
 

@@ -29,39 +29,41 @@ public record WebhookConfig(
         NEXT
     }
 
+    static final KeyGroup KEYS = new KeyGroup();
+
     static final Key<URI> URL =
-            Key.optional(
+            KEYS.optional(
                     "auth.http.url",
                     ServiceUrl.TYPE,
                     "https://accounts.example.org/mqtt",
                     "URL that is asked about clients that no other check knows, by POST with JSON");
 
     static final Key<Path> CA =
-            Key.optional(
+            KEYS.optional(
                     "auth.http.ca",
                     Types.PATH,
                     "accounts-ca.pem",
                     "PEM file of who signs its certificate; without it those that Java knows");
 
     static final Key<Path> HEADER_FILE =
-            Key.optional(
+            KEYS.optional(
                     "auth.http.headerFile",
                     Types.PATH,
                     "accounts-header",
                     "File of one header line to send along, such as Authorization: Bearer ...");
 
     static final Key<Long> TIMEOUT =
-            Key.of("auth.http.timeout", Units.millis("100ms", "1m"), "3s", "Time for an answer");
+            KEYS.of("auth.http.timeout", Units.millis("100ms", "1m"), "3s", "Time for an answer");
 
     static final Key<Integer> CALLS_MAX =
-            Key.of(
+            KEYS.of(
                     "auth.http.maxCalls",
                     Types.integer(1, 10_000),
                     "64",
                     "Most questions at once; further clients wait");
 
     static final Key<Long> CACHE =
-            Key.of(
+            KEYS.of(
                     "auth.http.cache",
                     Units.orWord("off", 0, Units.millis("1s", "1d")),
                     "1m",
@@ -69,27 +71,23 @@ public record WebhookConfig(
                             + " none");
 
     static final Key<Integer> CACHE_ENTRIES =
-            Key.of(
+            KEYS.of(
                     "auth.http.maxCacheEntries",
                     Types.integer(1, 10_000_000),
                     "10000",
                     "Most answers that are remembered");
 
     static final Key<Silence> SILENCE =
-            Key.of(
+            KEYS.of(
                     "auth.http.noAnswer",
                     Types.choice(Silence.class),
                     "deny",
                     "Without an answer: deny, or next (the client is as one that nobody knows)");
 
-    static final List<Key<?>> ALL =
-            List.of(URL, CA, HEADER_FILE, TIMEOUT, CALLS_MAX, CACHE, CACHE_ENTRIES, SILENCE);
-
     /** Empty without a URL. */
     static Optional<WebhookConfig> from(Values values, Problems problems) {
         for (Key<Path> key : List.of(CA, HEADER_FILE)) {
-            values.find(key)
-                    .ifPresent(file -> TlsKeys.checkReadable(key.path(), file, values, problems));
+            values.file(key, problems);
         }
         return values.find(URL)
                 .map(

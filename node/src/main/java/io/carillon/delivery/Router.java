@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Hands a publication to everyone it is for: one call per lane, never one per subscriber. Any
  * thread.
  */
-public final class Router implements ShardRouter {
+public final class Router implements MessageRouter, ShardRouter {
     private static final LoopTargets[] NO_LANES = {};
     private static final SharedGroup[] NO_GROUPS = {};
 
@@ -51,6 +51,7 @@ public final class Router implements ShardRouter {
      * @param receipt told once it is stored, on any thread; null at QoS 0
      * @return the outcome if nothing must be stored: the receipt is not told then. Else null
      */
+    @Override
     public @Nullable ReasonCode publish(
             Publication publication, Match match, @Nullable Receipt receipt) {
         // No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].

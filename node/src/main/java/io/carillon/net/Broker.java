@@ -1,6 +1,7 @@
 package io.carillon.net;
 
 import io.carillon.auth.Access;
+import io.carillon.delivery.MessageRouter;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.net.lane.EventLoopDeliveries;

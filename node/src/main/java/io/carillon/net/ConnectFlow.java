@@ -21,6 +21,7 @@ import io.carillon.net.lane.ReadGate;
 import io.carillon.net.lane.Timeouts;
 import io.carillon.net.listen.Continued;
 import io.carillon.session.ProtocolViolation;
+import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
 import java.util.Objects;
@@ -185,7 +186,8 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
         Accepted verdict = Objects.requireNonNull(accepted);
         if (connection.isClosed()) {
             // The client never heard of it: its will is not published.
-            broker.sessions().detach(agreed.clientId(), attached.attachment(), true, -1);
+            broker.sessions()
+                    .execute(agreed.clientId(), attached.attachment(), new Detach(true, -1));
             return;
         }
         connection.lane().timeouts().clear(this);

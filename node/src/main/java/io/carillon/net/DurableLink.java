@@ -15,6 +15,7 @@ import io.carillon.net.lane.ReadGate;
 import io.carillon.session.DropRecord;
 import io.carillon.session.FailoverReplay;
 import io.carillon.session.QueueLimits;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.SessionOwner;
 import io.carillon.shard.SessionState;
@@ -156,7 +157,7 @@ final class DurableLink implements SessionLink, FailoverReplay.ToSession {
     @Override
     public void subscribe(SubscribeCommand command) {
         handOn();
-        owner.subscribe(client.id(), client.attachment(), command);
+        send(command);
     }
 
     @Override
@@ -201,18 +202,22 @@ final class DurableLink implements SessionLink, FailoverReplay.ToSession {
         if (!batch.isEmpty()) {
             List<Packet> full = batch;
             batch = new ArrayList<>();
-            owner.packets(client.id(), client.attachment(), full);
+            send(new SessionCommand.Packets(full));
         }
     }
 
     @Override
     public void writable() {
-        owner.drained(client.id(), client.attachment());
+        send(SessionCommand.WRITABLE);
     }
 
     @Override
     public void ended(boolean dropWill, long sessionExpirySeconds) {
         handOn();
-        owner.detach(client.id(), client.attachment(), dropWill, sessionExpirySeconds);
+        send(new SessionCommand.Detach(dropWill, sessionExpirySeconds));
+    }
+
+    private void send(SessionCommand command) {
+        owner.execute(client.id(), client.attachment(), command);
     }
 }

@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.session.TransientSession;
 import io.carillon.shard.SessionState;
@@ -131,6 +132,10 @@ final class TransientLink implements SessionLink {
     @Override
     public void ended(boolean dropWill, long sessionExpirySeconds) {
         subscriber.ended();
-        broker.sessions().detach(client.id(), client.attachment(), dropWill, sessionExpirySeconds);
+        broker.sessions()
+                .execute(
+                        client.id(),
+                        client.attachment(),
+                        new Detach(dropWill, sessionExpirySeconds));
     }
 }

@@ -4,7 +4,6 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
-import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.net.lane.NetCount;
@@ -68,15 +67,7 @@ final class TransientSubscriptions {
         boolean fresh = session.subscribe(subscription);
         // In place of the old one, at one moment: no message is lost [MQTT-3.8.4-4].
         broker.topics().subscribe(subscriber, subscription);
-        RetainHandling handling = subscription.options().retainHandling();
-        // [MQTT-3.3.1-9] [MQTT-3.3.1-10] [MQTT-3.3.1-11] [MQTT3-3.3.1-6]
-        boolean wanted =
-                switch (handling) {
-                    case ALWAYS -> true;
-                    case IF_NEW -> fresh;
-                    case NEVER -> false;
-                };
-        if (wanted && !subscription.filter().isShared()) {
+        if (subscription.wantsRetained(fresh)) {
             wantRetained.add(subscription);
         }
         // [MQTT-3.8.4-7]
@@ -84,10 +75,11 @@ final class TransientSubscriptions {
     }
 
     private boolean isFullFor(Subscription subscription) {
-        int countMax = broker.limits().subscriptionsMax();
-        return session.subscriptionCount() >= countMax
-                || session.subscriptionBytes() + SessionBytes.of(subscription.filter())
-                        > SessionBytes.subscriptionsMax(countMax);
+        return !SessionBytes.hasRoom(
+                session.subscriptionCount(),
+                session.subscriptionBytes(),
+                subscription.filter(),
+                broker.limits().subscriptionsMax());
     }
 
     private void subscribed(Suback suback, List<Subscription> wantRetained) {

@@ -25,13 +25,17 @@ import io.carillon.api.v1.Listener;
 import io.carillon.api.v1.ReloadedListener;
 import io.carillon.bridge.BridgeState;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.ClusterKeys;
 import io.carillon.config.EffectiveConfig;
+import io.carillon.config.MqttKeys;
+import io.carillon.config.NodeKeys;
 import io.carillon.config.Version;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.Listeners;
 import io.carillon.net.listen.PortGuard;
+import io.carillon.node.deployment.StartException;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
 import io.carillon.topic.DeliveryLoops;
@@ -73,7 +77,7 @@ record AdminApi(
         NodeControl control = new NodeControl(name(), answers(), core.deployment().others(), feeds);
         try {
             return AdminServer.start(
-                    Limits.admin(config.admin(), config.node().dataDir()),
+                    Limits.admin(config.admin(), config.dataDir()),
                     control,
                     counts,
                     new PortGuard("admin.bind", refusals));
@@ -94,11 +98,11 @@ record AdminApi(
     }
 
     private String name() {
-        return config().node().name();
+        return config().get(NodeKeys.NAME);
     }
 
     private Answers answers() {
-        Path dataDir = config().node().dataDir();
+        Path dataDir = config().dataDir();
         return new Answers(
                 new NodeFacts(
                         name(), Version.TEXT, dataDir, core.readiness(), metrics, this::listening),
@@ -112,7 +116,7 @@ record AdminApi(
                                 config().backupDir(),
                                 name(),
                                 Version.TEXT,
-                                config().cluster().enabled())),
+                                config().get(ClusterKeys.ENABLED))),
                 new ClientAnswers(
                         name(),
                         connections.admin(),
@@ -123,7 +127,7 @@ record AdminApi(
                         core.trie(),
                         core.shards(),
                         core.messages(),
-                        config().mqtt().packet().packetBytesMax(),
+                        config().get(MqttKeys.MAX_PACKET_SIZE),
                         core.time()),
                 diagnosis(),
                 new UserAnswers(core.access().passwords().map(PasswordLogins::file)),
@@ -135,7 +139,7 @@ record AdminApi(
     private Diagnosis diagnosis() {
         Watchers watchers = new Watchers(core.lanes(), core.shards());
         DeliveryLoops all =
-                new DeliveryLoops(core.lanes().lanes().size(), config().cluster().shards());
+                new DeliveryLoops(core.lanes().lanes().size(), config().get(ClusterKeys.SHARDS));
         return new Diagnosis(
                 new Explainer(
                         name(),

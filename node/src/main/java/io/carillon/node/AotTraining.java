@@ -4,6 +4,7 @@ import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.LogConfig;
 import io.carillon.logging.Logging;
+import io.carillon.node.deployment.StartException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -3,13 +3,13 @@ package io.carillon.node;
 import io.carillon.bridge.Bridges;
 import io.carillon.bridge.Home;
 import io.carillon.config.CarillonConfig;
+import io.carillon.delivery.MessageRouter;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.ListenerInfo;
-import io.carillon.net.MessageRouter;
 import io.carillon.shard.Publication;
 import io.carillon.shard.SessionAdmin;
 import io.carillon.topic.TopicTrie;
@@ -35,8 +35,8 @@ record BridgeHome(
     static BridgeHome of(CarillonConfig config, ConnectionFactory connections, Core core) {
         return new BridgeHome(
                 connections.ofOwn(
-                        Limits.bridges(config.mqtt()),
-                        Limits.bridgedPackets(config.mqtt()),
+                        Limits.bridges(config),
+                        Limits.bridgedPackets(config),
                         Bridges.access(config.bridges().values())),
                 core.shards().admin(),
                 core.trie(),

@@ -7,8 +7,11 @@ import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
-import io.carillon.config.FlappingConfig;
 import io.carillon.config.ListenerConfig;
+import io.carillon.config.MqttKeys;
+import io.carillon.config.NodeKeys;
+import io.carillon.config.StorageKeys;
+import io.carillon.config.SysKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.GuardedClock;
 import io.carillon.metrics.BrokerMetrics;
@@ -24,6 +27,8 @@ import io.carillon.net.listen.ListenCounts;
 import io.carillon.net.listen.ListenException;
 import io.carillon.net.listen.Listeners;
 import io.carillon.net.sn.SnCounts;
+import io.carillon.node.deployment.Deployment;
+import io.carillon.node.deployment.StartException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -101,19 +106,19 @@ public final class Broker implements AutoCloseable {
 
         // Connections, as listeners will make them.
         SysPublisher sys = new SysPublisher();
-        FlappingConfig often = config.mqtt().flapping();
+
         Flapping flapping =
                 new Flapping(
                         core.bans(),
                         core.time(),
                         GuardedClock.MONOTONIC_MILLIS,
-                        often.connectsMax(),
-                        often.withinMillis(),
-                        often.banMillis());
+                        config.get(MqttKeys.FLAPPING_CONNECTS),
+                        config.get(MqttKeys.FLAPPING_WITHIN),
+                        config.get(MqttKeys.FLAPPING_BAN));
         ConnectionFactory connections =
                 new ConnectionFactory(
-                        core.forClients(config.mqtt(), sys),
-                        config.mqtt().throttle().connectionsPerUserMax(),
+                        core.forClients(config, sys),
+                        config.get(MqttKeys.MAX_CONNECTIONS_PER_USER),
                         flapping);
 
         // What the node tells about itself.
@@ -128,7 +133,8 @@ public final class Broker implements AutoCloseable {
                 parts.add(
                         "overload guard",
                         new OverloadGuard(
-                                        config.mqtt().overload(),
+                                        config.get(MqttKeys.OVERLOAD_LOOP_DELAY),
+                                        config.get(MqttKeys.OVERLOAD_HEAP_PERCENT),
                                         loops::eventDelayNanos,
                                         new HeapPressure(),
                                         core.lanes())
@@ -179,13 +185,13 @@ public final class Broker implements AutoCloseable {
                             opened::get);
             adminAddress = Optional.of(parts.add("admin API", admin.start()).address());
         }
-        if (config.sys().enabled()) {
-            long intervalMillis = config.sys().intervalMillis();
+        if (config.get(SysKeys.INTERVAL) > 0) {
+            long intervalMillis = config.get(SysKeys.INTERVAL);
             parts.add("$SYS", sys.start(metrics, core.router(), ioLoops.group(), intervalMillis));
         }
 
         // Clients.
-        long timeoutMillis = config.node().shutdownTimeoutMillis();
+        long timeoutMillis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
         parts.add("connections", new Departure(connections, ioLoops.group(), timeoutMillis));
         parts.add("leaderships", deployment::drain);
         Map<String, ListenerInfo> infos =
@@ -196,7 +202,7 @@ public final class Broker implements AutoCloseable {
                         "listeners",
                         Listeners.open(
                                 config.listeners().values(),
-                                Limits.listeners(config.mqtt(), config.mqttSn()),
+                                Limits.listeners(config),
                                 ioLoops,
                                 (listener, _) ->
                                         connections.newConnection(
@@ -212,7 +218,7 @@ public final class Broker implements AutoCloseable {
         telemetry.ready(open);
         parts.add(
                 "readiness",
-                new ShutdownDelay(core.readiness(), config.node().shutdownDelayMillis()));
+                new ShutdownDelay(core.readiness(), config.get(NodeKeys.SHUTDOWN_DELAY)));
         if (!config.bridges().isEmpty()) {
             parts.add(
                     "bridges",
@@ -222,7 +228,7 @@ public final class Broker implements AutoCloseable {
                             BridgeHome.of(config, connections, core),
                             ioLoops.all(),
                             ioLoops.clientChannel(),
-                            Limits.packets(config.mqtt()),
+                            Limits.packets(config),
                             core.time()));
         }
         core.bans().listen(ban -> expel(ban, connections.admin()));
@@ -284,7 +290,7 @@ public final class Broker implements AutoCloseable {
                         .flatMap(Function.identity())
                         .collect(Collectors.joining(", "))
                 + "; "
-                + Durability.brief(config.storage().fsync())
+                + Durability.brief(config.get(StorageKeys.FSYNC))
                 + "; "
                 + stored;
     }

@@ -21,11 +21,13 @@ import io.carillon.auth.jwt.TokenCheck;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.webhook.WebhookCheck;
 import io.carillon.bridge.Bridges;
-import io.carillon.config.AclConfig;
+import io.carillon.config.AclKeys;
 import io.carillon.config.AuthConfig;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.CertificateName;
 import io.carillon.config.ListenerConfig;
+import io.carillon.config.MqttKeys;
+import io.carillon.node.deployment.StartException;
 import io.carillon.shard.Rights;
 import io.carillon.watch.FileWatch;
 import java.time.InstantSource;
@@ -59,7 +61,7 @@ final class ClientAccess implements AutoCloseable {
         FailedAttempts failures =
                 new FailedAttempts(
                         auth.failuresMax(),
-                        new AddressGroups(config.mqtt().throttle().ipv6PrefixLength()),
+                        new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
                         () -> System.nanoTime() - begin,
                         logins.heldOff());
         // What costs least comes first; the webhook last, as it may know everybody.
@@ -90,7 +92,7 @@ final class ClientAccess implements AutoCloseable {
         }
         checks.addFirst(Sensors.users(config));
         checks.addFirst(certificates);
-        rules = rules(config.acl());
+        rules = rules(config);
         if (rules.isPresent()) {
             AclFile file = rules.get();
             parts.add(
@@ -123,10 +125,10 @@ final class ClientAccess implements AutoCloseable {
                                 auth.certificate().clientId() != CertificateName.NONE));
     }
 
-    private static Optional<AclFile> rules(AclConfig config) throws StartException {
+    private static Optional<AclFile> rules(CarillonConfig config) throws StartException {
         try {
-            return config.file().isPresent()
-                    ? Optional.of(AclFile.open(config.file().get()))
+            return config.find(AclKeys.FILE).isPresent()
+                    ? Optional.of(AclFile.open(config.find(AclKeys.FILE).get()))
                     : Optional.empty();
         } catch (AclException e) {
             throw new StartException("the access rules can't be used:\n" + e.getMessage());

@@ -6,8 +6,10 @@ import io.carillon.cluster.ownership.founding.BootstrapStatus;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.replication.raft.StandaloneState;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.ClusterKeys;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.cluster.Requests;
+import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Store;
 import java.io.IOException;
@@ -40,9 +42,9 @@ final class ClusterExit {
      *     runs, say
      */
     int run(boolean yes) throws StartException {
-        Requests requests = new Requests(config.node().dataDir());
+        Requests requests = new Requests(config.dataDir());
         try (Store store = StoppedNode.store(config)) {
-            NodeRecord.check(store, config.cluster().shards());
+            NodeRecord.check(store, config.get(ClusterKeys.SHARDS));
             StoredBootstrapRecord charter = new StoredBootstrapRecord(store, ClusterCore.SPACE);
             BootstrapStatus held = charter.held();
             if (held == null) {
@@ -61,7 +63,7 @@ final class ClusterExit {
             }
             leave(store, held, charter);
             requests.clear();
-            Backups.adopt(config.node().dataDir());
+            Backups.adopt(config.dataDir());
             out.println("DONE: start the node with cluster.enabled: false now.");
             return 0;
         } catch (IOException e) {
@@ -80,7 +82,8 @@ final class ClusterExit {
                             + " cluster has, start it with an empty node.dataDir");
         }
         List<String> obstacles =
-                StandaloneState.obstacles(store, held.from().node(), config.cluster().shards());
+                StandaloneState.obstacles(
+                        store, held.from().node(), config.get(ClusterKeys.SHARDS));
         if (!obstacles.isEmpty()) {
             throw new StartException(
                     obstacles.getFirst()
@@ -95,7 +98,8 @@ final class ClusterExit {
         try (Batch batch = store.newBatch()) {
             charter.forget(batch);
             if (StandaloneState.isReplicated(store)) {
-                StandaloneState.detach(store, held.from().node(), config.cluster().shards(), batch);
+                StandaloneState.detach(
+                        store, held.from().node(), config.get(ClusterKeys.SHARDS), batch);
             } else {
                 store.write(batch);
                 store.sync();

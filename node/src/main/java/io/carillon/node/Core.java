@@ -6,19 +6,22 @@ import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.MqttConfig;
+import io.carillon.config.ClusterKeys;
+import io.carillon.config.NodeKeys;
+import io.carillon.config.StorageKeys;
+import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.metrics.Readiness;
-import io.carillon.net.MessageRouter;
 import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.net.listen.IoLoops;
 import io.carillon.net.listen.PortGuard;
 import io.carillon.node.cluster.ClusterCore;
-import io.carillon.node.cluster.ClusterException;
 import io.carillon.node.cluster.ClusterNode;
+import io.carillon.node.deployment.Deployment;
+import io.carillon.node.deployment.StartException;
 import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.RetainedSource;
 import io.carillon.shard.RightfulRetained;
@@ -81,23 +84,23 @@ record Core(
         // What is durable.
         RocksStore store =
                 parts.add(
-                        "store",
-                        RocksStore.open(
-                                config.node().dataDir(), spaces(), Limits.store(config.storage())));
+                        "store", RocksStore.open(config.dataDir(), spaces(), Limits.store(config)));
         Backups.closeToOthers(config.backupDir());
-        int shardCount = config.cluster().shards();
+        int shardCount = config.get(ClusterKeys.SHARDS);
         NodeRecord.check(store, shardCount);
         GuardedClock time = GuardedClock.system();
         Bans bans = Bans.open(store, NodeRecord.SPACE, time);
         int cores = Runtime.getRuntime().availableProcessors();
         ShardLoops shardLoops =
                 parts.add("shard loops", new ShardLoops(Math.min(cores, shardCount)));
-        int eventLoops = config.node().eventLoops() == 0 ? cores : config.node().eventLoops();
+        int eventLoops =
+                config.get(NodeKeys.EVENT_LOOPS) == 0 ? cores : config.get(NodeKeys.EVENT_LOOPS);
         Readiness readiness = new Readiness();
         Deployment deployment =
                 parts.add(
-                        "ground", deployment(config, store, eventLoops, time, readiness, refusals));
-        LOG.info("{}", Durability.promise(config.storage().fsync()));
+                        "deployment",
+                        deployment(config, store, eventLoops, time, readiness, refusals));
+        LOG.info("{}", Durability.promise(config.get(StorageKeys.FSYNC)));
         parts.add("shards", shardLoops::settle);
 
         // Who gets what.
@@ -133,13 +136,14 @@ record Core(
         Router router = new Router(trie, eventLoopLanes, shardDelivery);
         publisher.set(deployment.shardRouter(router));
         deployment.open(shards);
-        StoredBefore stored = StoredBefore.of(store, !config.cluster().enabled(), shardMetrics);
-        tell(stored, config.node().dataDir());
+        StoredBefore stored =
+                StoredBefore.of(store, !config.get(ClusterKeys.ENABLED), shardMetrics);
+        tell(stored, config.dataDir());
         parts.add(
                 "disk guard",
                 DiskGuard.start(
-                        config.node().dataDir(),
-                        config.storage().diskFreeBytesMin(),
+                        config.dataDir(),
+                        config.get(StorageKeys.DISK_FREE_MIN),
                         shards,
                         readiness,
                         ioLoops.group()));
@@ -167,7 +171,7 @@ record Core(
      *
      * @param sys retained messages of the node itself
      */
-    io.carillon.net.Broker forClients(MqttConfig config, RetainedSource sys) {
+    io.carillon.net.Broker forClients(CarillonConfig config, RetainedSource sys) {
         return new io.carillon.net.Broker(
                 Limits.clients(config),
                 Limits.packets(config),
@@ -189,26 +193,21 @@ record Core(
             Readiness readiness,
             LongAdder refusals)
             throws StartException {
-        LocalLogSettings settings = Limits.log(config.storage().fsync());
-        if (!config.cluster().enabled()) {
-            Standalone.requireOwnData(store, config.node().dataDir());
-            Backups.adopt(config.node().dataDir());
-            return new Standalone(config.node().name(), store, settings);
+        LocalLogSettings settings = Limits.log(config.get(StorageKeys.FSYNC));
+        if (!config.get(ClusterKeys.ENABLED)) {
+            Standalone.requireOwnData(store, config.dataDir());
+            Backups.adopt(config.dataDir());
+            return new Standalone(config.get(NodeKeys.NAME), store, settings);
         }
         tell(readiness, "this node has not joined its cluster yet");
-        try {
-            return new Clustered(
-                    ClusterNode.open(
-                            config,
-                            store,
-                            settings.sync(),
-                            eventLoops,
-                            time,
-                            new PortGuard("cluster.peerBind", refusals),
-                            reason -> tell(readiness, reason)));
-        } catch (ClusterException e) {
-            throw new StartException(String.valueOf(e.getMessage()));
-        }
+        return ClusterNode.open(
+                config,
+                store,
+                settings.sync(),
+                eventLoops,
+                time,
+                new PortGuard("cluster.peerBind", refusals),
+                reason -> tell(readiness, reason));
     }
 
     private static void tell(StoredBefore stored, Path dataDir) {

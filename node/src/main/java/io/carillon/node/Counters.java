@@ -10,6 +10,7 @@ import io.carillon.net.ConnectionFactory;
 import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.net.lane.NetCount;
 import io.carillon.net.listen.ListenCounts;
+import io.carillon.node.deployment.Deployment;
 import io.carillon.shard.ShardMetrics;
 import io.carillon.timing.Durations;
 import io.netty.buffer.ByteBufAllocator;

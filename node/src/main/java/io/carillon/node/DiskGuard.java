@@ -1,6 +1,7 @@
 package io.carillon.node;
 
 import io.carillon.metrics.Readiness;
+import io.carillon.node.deployment.StartException;
 import io.carillon.shard.Shards;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -78,7 +79,7 @@ final class DiskGuard implements AutoCloseable {
         boolean changed = nowLow != low;
         low = nowLow;
         if (changed) {
-            shards.allowGrowth(!nowLow);
+            shards.diskSpace().allowGrowth(!nowLow);
         }
         String full = nowLow ? describe(free) : shards.fullDisk();
         readiness.warn("disk", full == null ? null : "messages can't be stored: " + full);

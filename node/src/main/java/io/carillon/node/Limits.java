@@ -10,13 +10,11 @@ import io.carillon.config.AdminConfig;
 import io.carillon.config.AdminTlsConfig;
 import io.carillon.config.BridgeConfig;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.FlowConfig;
+import io.carillon.config.ClusterKeys;
 import io.carillon.config.Fsync;
-import io.carillon.config.MqttConfig;
-import io.carillon.config.MqttSnConfig;
-import io.carillon.config.PacketConfig;
-import io.carillon.config.QueueConfig;
-import io.carillon.config.StorageConfig;
+import io.carillon.config.MqttKeys;
+import io.carillon.config.QueuePolicy;
+import io.carillon.config.StorageKeys;
 import io.carillon.config.TakeoverPolicy;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ConnectProperties;
@@ -49,33 +47,39 @@ final class Limits {
 
     private Limits() {}
 
-    static ClientLimits clients(MqttConfig mqtt) {
-        FlowConfig flow = mqtt.flow();
+    static ClientLimits clients(CarillonConfig config) {
         return new ClientLimits(
-                QoS.of(mqtt.features().qosMax()),
-                mqtt.retained().enabled(),
-                mqtt.features().wildcardSubscriptions(),
-                mqtt.features().sharedSubscriptions(),
-                mqtt.features().subscriptionIdentifiers(),
-                mqtt.connect().allowEmptyClientId(),
-                mqtt.session().expirySecondsMax(),
-                mqtt.connect().keepAliveSecondsMax(),
-                flow.receiveMax(),
-                flow.topicAliasMax(),
-                flow.outboundTopicAliasMax(),
-                mqtt.session().subscriptionsMax(),
-                queue(mqtt),
-                Math.toIntExact(flow.outboundBytesMax()),
-                mqtt.connect().connectTimeoutMillis(),
-                flow.publishTimeoutMillis(),
-                flow.slowReaderMillis(),
-                new PublishRate(mqtt.throttle().publishesMax(), mqtt.throttle().publishBytesMax()),
+                QoS.of(config.get(MqttKeys.MAX_QOS)),
+                config.get(MqttKeys.RETAINED_ENABLED),
+                config.get(MqttKeys.WILDCARD_SUBSCRIPTIONS),
+                config.get(MqttKeys.SHARED_SUBSCRIPTIONS),
+                config.get(MqttKeys.SUBSCRIPTION_IDENTIFIERS),
+                config.get(MqttKeys.ALLOW_EMPTY_CLIENT_ID),
+                Math.ceilDiv(config.get(MqttKeys.SESSION_EXPIRY_MAX), 1_000),
+                keepAliveSecondsMax(config),
+                config.get(MqttKeys.RECEIVE_MAX),
+                config.get(MqttKeys.TOPIC_ALIAS_MAX),
+                config.get(MqttKeys.OUTBOUND_TOPIC_ALIAS_MAX),
+                config.get(MqttKeys.MAX_SUBSCRIPTIONS_PER_CLIENT),
+                queue(config),
+                Math.toIntExact(config.get(MqttKeys.OUTBOUND_MAX_BYTES)),
+                config.get(MqttKeys.CONNECT_TIMEOUT),
+                config.get(MqttKeys.PUBLISH_TIMEOUT),
+                config.get(MqttKeys.OUTBOUND_SLOW_READER_TIMEOUT),
+                new PublishRate(
+                        config.get(MqttKeys.PUBLISH_RATE_MESSAGES),
+                        config.get(MqttKeys.PUBLISH_RATE_BYTES)),
                 null);
     }
 
+    /** A part of a second is rounded up: 0 would mean no limit. */
+    static int keepAliveSecondsMax(CarillonConfig config) {
+        return Math.toIntExact(Math.ceilDiv(config.get(MqttKeys.KEEP_ALIVE_MAX), 1_000));
+    }
+
     /** The same for bridges, which are held to what concerns the broker's memory only. */
-    static ClientLimits bridges(MqttConfig mqtt) {
-        ClientLimits clients = clients(mqtt);
+    static ClientLimits bridges(CarillonConfig config) {
+        ClientLimits clients = clients(config);
         return new ClientLimits(
                 clients.maximumQos(),
                 clients.retainAvailable(),
@@ -104,8 +108,8 @@ final class Limits {
     }
 
     /** What bridges pass on has got a longer topic and a property more than it came with. */
-    static DecoderLimits bridgedPackets(MqttConfig mqtt) {
-        DecoderLimits packets = packets(mqtt);
+    static DecoderLimits bridgedPackets(CarillonConfig config) {
+        DecoderLimits packets = packets(config);
         return new DecoderLimits(
                 packets.connectBytesMax(),
                 Math.min(packets.packetBytesMax(), DecoderLimits.STANDARD_BYTES_MAX - RENAMED_BYTES)
@@ -120,7 +124,7 @@ final class Limits {
 
     /** What waits for bridges, by their client ids. */
     private static Map<String, QueueLimits> bridgeQueues(CarillonConfig config) {
-        boolean dropOldest = config.mqtt().queue().policy() == QueueConfig.Policy.DROP_OLDEST;
+        boolean dropOldest = config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST;
         return config.bridges().values().stream()
                 .collect(
                         Collectors.toMap(
@@ -133,54 +137,55 @@ final class Limits {
                                                 BridgeConfig.INFLIGHT_MAX)));
     }
 
-    static DecoderLimits packets(MqttConfig mqtt) {
-        PacketConfig packet = mqtt.packet();
+    static DecoderLimits packets(CarillonConfig config) {
         return new DecoderLimits(
-                mqtt.connect().connectBytesMax(),
-                packet.packetBytesMax(),
-                mqtt.connect().clientIdBytesMax(),
-                packet.topicBytesMax(),
-                packet.topicLevelsMax(),
-                packet.userPropertiesMax(),
-                mqtt.session().subscriptionsMax(),
-                packet.validatePayloadFormat());
+                config.get(MqttKeys.MAX_CONNECT_SIZE),
+                config.get(MqttKeys.MAX_PACKET_SIZE),
+                config.get(MqttKeys.CLIENT_ID_MAX_BYTES),
+                config.get(MqttKeys.MAX_TOPIC_BYTES),
+                config.get(MqttKeys.MAX_TOPIC_LEVELS),
+                config.get(MqttKeys.MAX_USER_PROPERTIES),
+                config.get(MqttKeys.MAX_SUBSCRIPTIONS_PER_CLIENT),
+                config.get(MqttKeys.VALIDATE_PAYLOAD_FORMAT));
     }
 
-    static ListenLimits listeners(MqttConfig mqtt, MqttSnConfig mqttSn) {
+    static ListenLimits listeners(CarillonConfig config) {
         return new ListenLimits(
-                FileLimit.connections(mqtt.connect().connectionsMax()),
-                mqtt.throttle().connectionsPerAddressMax(),
-                mqtt.throttle().connectionsPerSecondMax(),
-                mqtt.throttle().connectionsBurst(),
-                new AddressGroups(mqtt.throttle().ipv6PrefixLength()),
-                mqtt.connect().connectTimeoutMillis(),
-                mqtt.connect().connectionsMax(),
-                mqttSn.messageBytesMax());
+                FileLimit.connections(config.get(MqttKeys.MAX_CONNECTIONS)),
+                config.get(MqttKeys.MAX_CONNECTIONS_PER_ADDRESS),
+                config.get(MqttKeys.CONNECTION_RATE_PER_ADDRESS),
+                config.get(MqttKeys.CONNECTION_RATE_BURST),
+                new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
+                config.get(MqttKeys.CONNECT_TIMEOUT),
+                config.get(MqttKeys.MAX_CONNECTIONS),
+                config.mqttSn().messageBytesMax());
     }
 
     static ShardSettings shards(CarillonConfig config, long reattachMillis) {
-        MqttConfig mqtt = config.mqtt();
-        long nodes = config.cluster().enabled() ? config.cluster().size() : 1;
+        long nodes = config.get(ClusterKeys.ENABLED) ? config.get(ClusterKeys.SIZE) : 1;
         return new ShardSettings(
-                queue(mqtt),
-                mqtt.queue().qos0WhileOffline(),
-                mqtt.session().subscriptionsMax(),
-                nodes * mqtt.retained().messagesMax(),
-                nodes * mqtt.retained().bytesMax(),
+                queue(config),
+                config.get(MqttKeys.QUEUE_QOS0_WHILE_OFFLINE),
+                config.get(MqttKeys.MAX_SUBSCRIPTIONS_PER_CLIENT),
+                nodes * config.get(MqttKeys.RETAINED_MAX_MESSAGES),
+                nodes * config.get(MqttKeys.RETAINED_MAX_BYTES),
                 WAITING_FOR_DISK_MAX,
                 reattachMillis,
                 bridgeQueues(config),
-                config.memory().heapBytes() / SHARDS_PART / config.cluster().shards(),
+                config.memory().heapBytes() / SHARDS_PART / config.get(ClusterKeys.SHARDS),
                 new SessionLimits(
-                        mqtt.session().bytesMax(),
-                        mqtt.session().userBytesMax(),
-                        mqtt.packet().topicBytesMax(),
+                        config.get(MqttKeys.SESSIONS_MAX_BYTES),
+                        config.get(MqttKeys.SESSIONS_MAX_BYTES_PER_USER),
+                        config.get(MqttKeys.MAX_TOPIC_BYTES),
                         config.auth().takeover() == TakeoverPolicy.ANY));
     }
 
-    static RocksSettings store(StorageConfig storage) {
+    static RocksSettings store(CarillonConfig config) {
         return new RocksSettings(
-                storage.blockCacheBytes(), storage.writeBuffersBytes(), 0, storage.salvage());
+                config.get(StorageKeys.BLOCK_CACHE),
+                config.get(StorageKeys.WRITE_BUFFERS),
+                0,
+                config.get(StorageKeys.SALVAGE));
     }
 
     static LocalLogSettings log(Fsync fsync) {
@@ -215,12 +220,11 @@ final class Limits {
                                 Map.Entry::getKey, each -> Role.of(each.getValue()).orElseThrow()));
     }
 
-    private static QueueLimits queue(MqttConfig mqtt) {
-        QueueConfig queue = mqtt.queue();
+    private static QueueLimits queue(CarillonConfig config) {
         return new QueueLimits(
-                queue.messagesMax(),
-                queue.bytesMax(),
-                queue.policy() == QueueConfig.Policy.DROP_OLDEST,
-                mqtt.flow().inflightMax());
+                config.get(MqttKeys.QUEUE_MAX_MESSAGES),
+                config.get(MqttKeys.QUEUE_MAX_BYTES),
+                config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST,
+                config.get(MqttKeys.MAX_INFLIGHT));
     }
 }

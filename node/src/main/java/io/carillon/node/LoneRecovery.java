@@ -7,7 +7,10 @@ import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.cluster.replication.raft.StoredReplica;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.ClusterKeys;
+import io.carillon.config.NodeKeys;
 import io.carillon.node.cluster.Requests;
+import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Store;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -37,10 +40,10 @@ final class LoneRecovery {
      */
     LoneRecovery(CarillonConfig config, List<String> gone, PrintStream out) throws StartException {
         this.config = config;
-        this.self = new NodeId(config.node().name());
+        this.self = new NodeId(config.get(NodeKeys.NAME));
         this.gone = nodes(gone);
         this.out = out;
-        if (!config.cluster().enabled()) {
+        if (!config.get(ClusterKeys.ENABLED)) {
             throw new StartException("cluster.enabled is false: a node on its own has no others");
         }
         if (this.gone.contains(self)) {
@@ -68,9 +71,9 @@ final class LoneRecovery {
      *     runs, say
      */
     int run(boolean yes) throws StartException {
-        Requests requests = new Requests(config.node().dataDir());
+        Requests requests = new Requests(config.dataDir());
         try (Store store = StoppedNode.store(config)) {
-            NodeRecord.check(store, config.cluster().shards());
+            NodeRecord.check(store, config.get(ClusterKeys.SHARDS));
             refuseBackupBesideMajority(store);
             List<ShardId> lost = look(store);
             if (!yes) {
@@ -84,7 +87,7 @@ final class LoneRecovery {
                 RaftLog.recoverAlone(store, self, shard);
             }
             requests.addGone(gone);
-            Backups.adopt(config.node().dataDir());
+            Backups.adopt(config.dataDir());
             out.println(
                     "DONE: "
                             + lost.size()
@@ -105,14 +108,14 @@ final class LoneRecovery {
      * promised them it would not know.
      */
     private void refuseBackupBesideMajority(Store store) throws StartException {
-        if (!Backups.isCopy(config.node().dataDir())) {
+        if (!Backups.isCopy(config.dataDir())) {
             return;
         }
-        for (int i = 0; i < config.cluster().shards(); i++) {
+        for (int i = 0; i < config.get(ClusterKeys.SHARDS); i++) {
             StoredReplica replica = StoredReplica.read(store, self, new ShardId(i));
             if (replica != null && hasMajority(replica)) {
                 throw new StartException(
-                        config.node().dataDir()
+                        config.dataDir()
                                 + " is a backup, and "
                                 + replica.shard()
                                 + " has a majority of its copies without "
@@ -127,7 +130,7 @@ final class LoneRecovery {
     private List<ShardId> look(Store store) {
         List<ShardId> lost = new ArrayList<>();
         int others = 0;
-        for (int i = 0; i < config.cluster().shards(); i++) {
+        for (int i = 0; i < config.get(ClusterKeys.SHARDS); i++) {
             StoredReplica replica = StoredReplica.read(store, self, new ShardId(i));
             if (replica == null || hasMajority(replica)) {
                 others++;

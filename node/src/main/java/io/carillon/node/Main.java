@@ -4,10 +4,12 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.LogConfig;
+import io.carillon.config.NodeKeys;
 import io.carillon.config.Startup;
 import io.carillon.config.Version;
 import io.carillon.logging.Logging;
 import io.carillon.logging.ProcessLines;
+import io.carillon.node.deployment.StartException;
 import io.carillon.storage.StorageException;
 import java.security.Security;
 import java.time.Duration;
@@ -80,7 +82,7 @@ public final class Main {
         // Java would write it to standard error, in text.
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, e) -> process.fail("Exception in thread \"" + thread.getName() + "\"", e));
-        LOG.info("carillon {} starts as node {}", Version.TEXT, config.node().name());
+        LOG.info("carillon {} starts as node {}", Version.TEXT, config.get(NodeKeys.NAME));
         SecretFiles.open(config)
                 .forEach(
                         file ->
@@ -152,7 +154,7 @@ public final class Main {
      */
     private static void stop(
             CompletableFuture<Broker> started, CarillonConfig config, Logging logging, int status) {
-        long timeoutMillis = config.node().shutdownTimeoutMillis();
+        long timeoutMillis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
         Thread.ofPlatform()
                 .daemon()
                 .name("stop-limit")

@@ -1,5 +1,6 @@
 package io.carillon.node;
 
+import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;

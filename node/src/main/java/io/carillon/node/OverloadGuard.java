@@ -1,6 +1,5 @@
 package io.carillon.node;
 
-import io.carillon.config.OverloadConfig;
 import io.carillon.net.lane.EventLoopDeliveries;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -40,7 +39,8 @@ final class OverloadGuard implements AutoCloseable {
         }
     }
 
-    private final OverloadConfig limits;
+    private final long delayMillisMax;
+    private final int heapPercentMax;
     private final LongSupplier loopDelayNanos;
     private final IntSupplier heapPercent;
     private final EventLoopDeliveries lanes;
@@ -50,11 +50,13 @@ final class OverloadGuard implements AutoCloseable {
     private @Nullable ScheduledFuture<?> checks;
 
     OverloadGuard(
-            OverloadConfig limits,
+            long delayMillisMax,
+            int heapPercentMax,
             LongSupplier loopDelayNanos,
             IntSupplier heapPercent,
             EventLoopDeliveries lanes) {
-        this.limits = limits;
+        this.delayMillisMax = delayMillisMax;
+        this.heapPercentMax = heapPercentMax;
         this.loopDelayNanos = loopDelayNanos;
         this.heapPercent = heapPercent;
         this.lanes = lanes;
@@ -75,15 +77,15 @@ final class OverloadGuard implements AutoCloseable {
     void check() {
         long delayMillis = TimeUnit.NANOSECONDS.toMillis(loopDelayNanos.getAsLong());
         int heap = heapPercent.getAsInt();
-        if (isOver(delayMillis, limits.loopDelayMillis()) || isOver(heap, limits.heapPercent())) {
+        if (isOver(delayMillis, delayMillisMax) || isOver(heap, heapPercentMax)) {
             strained++;
             calm = 0;
         } else {
             strained = 0;
             // What was over a limit has to come down by a tenth of it before that counts.
             boolean well =
-                    !isOver(delayMillis * 10, limits.loopDelayMillis() * 9)
-                            && !isOver(heap * 10L, limits.heapPercent() * 9L);
+                    !isOver(delayMillis * 10, delayMillisMax * 9)
+                            && !isOver(heap * 10L, heapPercentMax * 9L);
             calm = well ? calm + 1 : 0;
         }
         Relief next = relief;
@@ -117,9 +119,9 @@ final class OverloadGuard implements AutoCloseable {
                 next == Relief.REFUSING_CLIENTS
                         ? "new clients are refused"
                         : "publishers are not read from, and new clients refused",
-                limits.loopDelayMillis(),
+                delayMillisMax,
                 delayMillis,
-                limits.heapPercent(),
+                heapPercentMax,
                 heap);
     }
 

@@ -41,7 +41,7 @@ final class SecretFiles {
                 Stream.of(
                         config.admin().tls().map(AdminTlsConfig::privateKey),
                         config.admin().tokens(),
-                        config.cluster().tls().map(PeerTlsConfig::privateKey),
+                        config.clusterTls().map(PeerTlsConfig::privateKey),
                         auth.passwords().map(PasswordConfig::file),
                         auth.jwt().flatMap(JwtConfig::secret),
                         auth.webhook().flatMap(WebhookConfig::headerFile));

@@ -6,7 +6,9 @@ import io.carillon.auth.BanCheck;
 import io.carillon.config.BindAddress;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ListenerConfig;
+import io.carillon.config.MqttKeys;
 import io.carillon.config.MqttSnConfig;
+import io.carillon.config.NodeKeys;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.QoS;
@@ -58,7 +60,7 @@ final class Sensors {
 
     /** The client that publishes what comes with QoS -1: one for each listener of the cluster. */
     private static String publisherId(CarillonConfig config, String listener) {
-        return "mqttsn-" + config.node().name() + "-" + listener;
+        return "mqttsn-" + config.get(NodeKeys.NAME) + "-" + listener;
     }
 
     private static SnSettings settings(CarillonConfig config, ListenerConfig listener) {
@@ -71,15 +73,15 @@ final class Sensors {
                 sn.topicsMax(),
                 sn.heldBytesMax(),
                 sn.datagramRateMax(),
-                new AddressGroups(config.mqtt().throttle().ipv6PrefixLength()),
-                config.mqtt().connect().connectionsMax(),
+                new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
+                config.get(MqttKeys.MAX_CONNECTIONS),
                 sn.predefinedTopics(),
                 sn.openPublisher().isPresent() ? publisherId(config, listener.name()) : null,
                 sn.advertiseTo().map(BindAddress::toSocketAddress).orElse(null),
                 sn.advertiseMillis(),
-                QoS.of(config.mqtt().features().qosMax()),
-                config.mqtt().retained().enabled(),
-                config.mqtt().connect().keepAliveSecondsMax(),
+                QoS.of(config.get(MqttKeys.MAX_QOS)),
+                config.get(MqttKeys.RETAINED_ENABLED),
+                Limits.keepAliveSecondsMax(config),
                 listener.tls().isPresent());
     }
 

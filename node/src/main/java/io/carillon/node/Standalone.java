@@ -10,13 +10,15 @@ import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.delivery.LocalShardDelivery;
+import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
-import io.carillon.net.MessageRouter;
 import io.carillon.net.RouteBarrier;
 import io.carillon.node.cluster.ClusterCore;
+import io.carillon.node.deployment.Deployment;
+import io.carillon.node.deployment.StartException;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.RetainedSource;
@@ -145,12 +147,12 @@ final class Standalone implements Deployment {
 
     @Override
     public MessageRouter messages(Router router) {
-        return new RouterPort(router);
+        return router;
     }
 
     @Override
     public SessionOwner sessions(Shards shards) {
-        return new ShardSessions(shards);
+        return shards;
     }
 
     @Override

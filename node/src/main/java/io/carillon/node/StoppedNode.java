@@ -2,6 +2,7 @@ package io.carillon.node;
 
 import io.carillon.config.CarillonConfig;
 import io.carillon.node.cluster.Requests;
+import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Store;
 import io.carillon.storage.rocks.RocksStore;
 
@@ -16,11 +17,9 @@ final class StoppedNode {
      * @throws io.carillon.storage.StorageException if it can't be used: the node runs, say
      */
     static Store store(CarillonConfig config) throws StartException {
-        if (!new Requests(config.node().dataDir()).isUsed()) {
-            throw new StartException(
-                    "there is no data in " + config.node().dataDir() + " (node.dataDir)");
+        if (!new Requests(config.dataDir()).isUsed()) {
+            throw new StartException("there is no data in " + config.dataDir() + " (node.dataDir)");
         }
-        return RocksStore.open(
-                config.node().dataDir(), Core.spaces(), Limits.store(config.storage()));
+        return RocksStore.open(config.dataDir(), Core.spaces(), Limits.store(config));
     }
 }

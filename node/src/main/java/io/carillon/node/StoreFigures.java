@@ -1,6 +1,7 @@
 package io.carillon.node;
 
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.StorageKeys;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.shard.Shards;
@@ -26,8 +27,8 @@ final class StoreFigures {
     static void count(
             BrokerMetrics.Builder metrics, RocksStore store, Shards shards, CarillonConfig config) {
         ROCKS.forEach((metric, figure) -> metrics.read(metric, () -> store.read(figure)));
-        Path disk = config.node().dataDir();
-        long freeMin = config.storage().diskFreeBytesMin();
+        Path disk = config.dataDir();
+        long freeMin = config.get(StorageKeys.DISK_FREE_MIN);
         metrics.read(
                         Metric.STORE_WRITES_SLOWED,
                         () -> store.read(RocksFigure.DELAYED_WRITE_RATE) > 0 ? 1 : 0)

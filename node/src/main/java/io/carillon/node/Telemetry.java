@@ -1,6 +1,8 @@
 package io.carillon.node;
 
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.HttpKeys;
+import io.carillon.config.NodeKeys;
 import io.carillon.config.Version;
 import io.carillon.loop.AnyThread;
 import io.carillon.metrics.BrokerMetrics;
@@ -10,6 +12,7 @@ import io.carillon.metrics.Readiness;
 import io.carillon.metrics.Table;
 import io.carillon.net.http.HttpEndpoint;
 import io.carillon.net.listen.Listeners;
+import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Store;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -53,7 +56,7 @@ final class Telemetry implements AutoCloseable {
             throws StartException {
         readiness.notReady("start", "the node is starting");
         Optional<Http> http =
-                config.http().enabled()
+                config.get(HttpKeys.ENABLED)
                         ? Optional.of(open(config, metrics, standing, readiness))
                         : Optional.empty();
         ScheduledFuture<?> storeChecks =
@@ -102,11 +105,12 @@ final class Telemetry implements AutoCloseable {
             Supplier<List<String>> standing,
             Readiness readiness)
             throws StartException {
-        PrometheusPage page = new PrometheusPage(metrics, config.node().name(), Version.TEXT);
+        PrometheusPage page = new PrometheusPage(metrics, config.get(NodeKeys.NAME), Version.TEXT);
         page.show(Metric.READY, () -> readiness.reasons().isEmpty() ? 1 : 0);
         try {
             return new Http(
-                    page, HttpEndpoint.open(config.http().bind(), page::text, standing, readiness));
+                    page,
+                    HttpEndpoint.open(config.get(HttpKeys.BIND), page::text, standing, readiness));
         } catch (IOException e) {
             page.close();
             throw new StartException(

@@ -14,17 +14,18 @@ import io.carillon.peers.SessionMessage.Attach;
 import io.carillon.peers.SessionMessage.Attached;
 import io.carillon.peers.SessionMessage.CallRoll;
 import io.carillon.peers.SessionMessage.Close;
-import io.carillon.peers.SessionMessage.Detach;
+import io.carillon.peers.SessionMessage.Command;
 import io.carillon.peers.SessionMessage.Detached;
-import io.carillon.peers.SessionMessage.Flow;
 import io.carillon.peers.SessionMessage.Reattach;
 import io.carillon.peers.SessionMessage.Refused;
 import io.carillon.peers.SessionMessage.Standing;
 import io.carillon.peers.SessionMessage.ToClient;
-import io.carillon.peers.SessionMessage.ToSession;
-import io.carillon.peers.SessionMessage.ToSubscribe;
 import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
+import io.carillon.session.SessionCommand;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.session.SessionCommand.Flow;
+import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,11 +63,7 @@ final class SessionFields {
                         .putFlag(reattach.stored())
                         .putNumber(reattach.receiveMaximum());
             }
-            case Detach(_, boolean dropWill, long expiry) ->
-                    out.putFlag(dropWill).putNumber(expiry + 1);
-            case ToSubscribe(_, SubscribeCommand command) -> put(out, command);
-            case ToSession(_, var packets) -> PacketFields.put(out, packets);
-            case Flow(_, boolean congested) -> out.putFlag(congested);
+            case Command(_, SessionCommand command) -> put(out, command);
             case Attached(_, long attachment, boolean present, boolean durable) ->
                     out.putNumber(attachment).putFlag(present).putFlag(durable);
             case Refused(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
@@ -92,10 +89,10 @@ final class SessionFields {
         return switch (message) {
             case Attach _ -> ATTACH;
             case Reattach _ -> REATTACH;
-            case Detach _ -> DETACH;
-            case ToSubscribe _ -> TO_SUBSCRIBE;
-            case ToSession _ -> TO_SESSION;
-            case Flow _ -> FLOW;
+            case Command(_, Detach _) -> DETACH;
+            case Command(_, SubscribeCommand _) -> TO_SUBSCRIBE;
+            case Command(_, Packets _) -> TO_SESSION;
+            case Command(_, Flow _) -> FLOW;
             case Attached _ -> ATTACHED;
             case Refused _ -> REFUSED;
             case ToClient _ -> TO_CLIENT;
@@ -126,14 +123,10 @@ final class SessionFields {
                             in.getFlag(),
                             in.getFlag(),
                             getReceiveMaximum(in));
-            case DETACH ->
-                    new Detach(
-                            connection,
-                            in.getFlag(),
-                            in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1);
-            case TO_SUBSCRIBE -> new ToSubscribe(connection, getCommand(in));
-            case TO_SESSION -> new ToSession(connection, PacketFields.get(in));
-            case FLOW -> new Flow(connection, in.getFlag());
+            case DETACH -> new Command(connection, getDetach(in));
+            case TO_SUBSCRIBE -> new Command(connection, getSubscribe(in));
+            case TO_SESSION -> new Command(connection, new Packets(PacketFields.get(in)));
+            case FLOW -> new Command(connection, new Flow(in.getFlag()));
             case ATTACHED -> new Attached(connection, in.getNumber(), in.getFlag(), in.getFlag());
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());
             case TO_CLIENT -> new ToClient(connection, PacketFields.get(in));
@@ -195,7 +188,21 @@ final class SessionFields {
                 expirySeconds);
     }
 
-    private static void put(FieldWriter out, SubscribeCommand command) {
+    private static void put(FieldWriter out, SessionCommand command) {
+        switch (command) {
+            case Detach(boolean dropWill, long expiry) ->
+                    out.putFlag(dropWill).putNumber(expiry + 1);
+            case SubscribeCommand subscribe -> putSubscribe(out, subscribe);
+            case Packets(var packets) -> PacketFields.put(out, packets);
+            case Flow(boolean congested) -> out.putFlag(congested);
+        }
+    }
+
+    private static Detach getDetach(FieldReader in) {
+        return new Detach(in.getFlag(), in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1);
+    }
+
+    private static void putSubscribe(FieldWriter out, SubscribeCommand command) {
         out.putNumber(command.packetId()).putNumber(command.items().size());
         for (SubscribeCommand.Item item : command.items()) {
             switch (item) {
@@ -215,7 +222,7 @@ final class SessionFields {
         }
     }
 
-    private static SubscribeCommand getCommand(FieldReader in) throws UnreadableMessage {
+    private static SubscribeCommand getSubscribe(FieldReader in) throws UnreadableMessage {
         int packetId = PacketFields.getPacketId(in);
         int count = in.getCount();
         List<SubscribeCommand.Item> items = new ArrayList<>(count);

@@ -4,7 +4,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
-import io.carillon.session.SubscribeCommand;
+import io.carillon.session.SessionCommand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -59,28 +59,10 @@ public sealed interface SessionMessage extends PeerMessage {
             implements ToLeader {}
 
     /**
-     * An attached connection has ended; see {@code SessionOwner.detach}. Answered by {@link
-     * Detached}, or {@link Refused}.
+     * A command of an attached connection. A detach is answered by {@link Detached} or {@link
+     * Refused}.
      */
-    record Detach(long connection, boolean dropWill, long sessionExpirySeconds)
-            implements ToLeader {}
-
-    /** SUBSCRIBE of a durable session. */
-    record ToSubscribe(long connection, SubscribeCommand command) implements ToLeader {}
-
-    /** Other packets of the client of a durable session, in order. */
-    record ToSession(long connection, List<Packet> packets) implements ToLeader {
-        public ToSession {
-            packets = List.copyOf(packets);
-        }
-    }
-
-    /**
-     * The connection takes no more for now, or takes packets again.
-     *
-     * @param congested which of both
-     */
-    record Flow(long connection, boolean congested) implements ToLeader {}
+    record Command(long connection, SessionCommand command) implements ToLeader {}
 
     /** The client is in. */
     record Attached(long connection, long attachment, boolean sessionPresent, boolean durable)

@@ -28,9 +28,11 @@ public final class SessionBytes {
 
     private SessionBytes() {}
 
-    /** What all subscriptions of a client may take that may have so many. */
-    public static long subscriptionsMax(int count) {
-        return Math.max(SUBSCRIPTIONS_BYTES_LEAST, (long) SUBSCRIPTION_BYTES_MEAN_MAX * count);
+    /** True if a session with so many subscriptions, of so many bytes, may have one more. */
+    public static boolean hasRoom(int count, long bytes, TopicFilter filter, int countMax) {
+        long bytesMax =
+                Math.max(SUBSCRIPTIONS_BYTES_LEAST, (long) SUBSCRIPTION_BYTES_MEAN_MAX * countMax);
+        return count < countMax && bytes + of(filter) <= bytesMax;
     }
 
     /** A durable session without its subscriptions. */

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param items one per filter, in the order of the packet
  */
-public record SubscribeCommand(int packetId, List<Item> items) {
+public record SubscribeCommand(int packetId, List<Item> items) implements SessionCommand {
 
     /** What becomes of one filter. */
     public sealed interface Item {}

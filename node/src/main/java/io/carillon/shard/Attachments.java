@@ -101,7 +101,7 @@ final class Attachments {
                         request.principal(),
                         will == null ? 0 : will.message().bytes());
         String user = request.principal().userName();
-        String limit = shard.shards().sessionQuota().exceededBy(bytes, user);
+        String limit = shard.sessionQuota().exceededBy(bytes, user);
         if (limit == null) {
             return false;
         }

@@ -29,8 +29,8 @@ public interface ClientChannel {
     void close(ReasonCode reason, String cause);
 
     /**
-     * True while more waits to be written to the client than the limit allows. The connection calls
-     * {@link Shards#drained} when that ends. Any thread.
+     * True while more waits to be written to the client than the limit allows. The connection sends
+     * {@code SessionCommand.WRITABLE} when that ends. Any thread.
      */
     boolean congested();
 

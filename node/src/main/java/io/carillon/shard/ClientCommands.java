@@ -44,9 +44,9 @@ final class ClientCommands {
                         continue;
                     }
                     boolean isNew = session.subscribe(subscription, effects);
-                    shard.shards().sessionQuota().count(client);
+                    shard.sessionQuota().count(client);
                     shard.trie().subscribe(client.hosted(), subscription);
-                    if (wantsRetained(subscription, isNew)) {
+                    if (subscription.wantsRetained(isNew)) {
                         retained.add(subscription);
                     }
                     reasons.add(ReasonCode.granted(subscription.options().maximumQos()));
@@ -100,18 +100,6 @@ final class ClientCommands {
         }
     }
 
-    /** Retained messages come for a filter as its options say [MQTT-3.3.1-9] to [MQTT-3.3.1-11]. */
-    private static boolean wantsRetained(Subscription subscription, boolean isNew) {
-        if (subscription.filter().isShared()) {
-            return false;
-        }
-        return switch (subscription.options().retainHandling()) {
-            case ALWAYS -> true;
-            case IF_NEW -> isNew;
-            case NEVER -> false;
-        };
-    }
-
     private void feed(Client client, DurableSession session, List<Subscription> subscriptions) {
         if (client.session == session) {
             RetainedFeed.of(shard, client, session, scheduler).add(subscriptions);
@@ -143,7 +131,7 @@ final class ClientCommands {
             }
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);
         }
-        shard.shards().sessionQuota().count(client);
+        shard.sessionQuota().count(client);
         effects.sendAfterCommit(new Unsuback(packet.packetId(), reasons)); // [MQTT-3.10.4-4]
     }
 

@@ -1,10 +1,10 @@
 package io.carillon.shard;
 
-import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.DurableSession;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.storage.StorageException;
 import io.carillon.topic.Target;
@@ -175,18 +175,38 @@ final class Leadership {
         }
     }
 
-    void detach(
+    /** Carries out what an attached connection asks, from this node or another. */
+    void execute(
+            String clientId, long attachment, SessionCommand command, @Nullable Receipt receipt) {
+        switch (command) {
+            case SubscribeCommand subscribe ->
+                    withSession(
+                            clientId,
+                            attachment,
+                            (client, session) -> commands.subscribe(client, session, subscribe));
+            case SessionCommand.Packets(var packets) ->
+                    withSession(
+                            clientId,
+                            attachment,
+                            (client, session) -> commands.packets(client, session, packets));
+            // The scheduler asks the channel itself whether it is congested.
+            case SessionCommand.Flow _ ->
+                    withSession(clientId, attachment, (client, _) -> scheduler.wake(client));
+            case SessionCommand.Detach end -> detach(clientId, attachment, end, receipt);
+        }
+    }
+
+    private void detach(
             String clientId,
             long attachment,
-            boolean dropWill,
-            long expirySeconds,
+            SessionCommand.Detach end,
             @Nullable Receipt receipt) {
         if (journal.isPaused()) {
             fail(receipt);
             return;
         }
         try {
-            attachments.detach(clientId, attachment, dropWill, expirySeconds);
+            attachments.detach(clientId, attachment, end.dropWill(), end.sessionExpirySeconds());
             if (receipt != null) {
                 journal.whenDurable(() -> receipt.done(ReasonCode.SUCCESS), () -> fail(receipt));
             }
@@ -195,24 +215,6 @@ final class Leadership {
             LOG.warn("client {} left while its shard is stopped: {}", clientId, message(e));
             fail(receipt);
         }
-    }
-
-    void subscribe(String clientId, long attachment, SubscribeCommand command) {
-        withSession(
-                clientId,
-                attachment,
-                (client, session) -> commands.subscribe(client, session, command));
-    }
-
-    void packets(String clientId, long attachment, List<Packet> packets) {
-        withSession(
-                clientId,
-                attachment,
-                (client, session) -> commands.packets(client, session, packets));
-    }
-
-    void drained(String clientId, long attachment) {
-        withSession(clientId, attachment, (client, session) -> scheduler.wake(client));
     }
 
     /** Runs for a live attachment only: frames of an older one are dropped. */

@@ -127,7 +127,7 @@ final class Queueing {
     /** True unless the disk is nearly full, or too much waits for it. */
     boolean hasRoom() {
         return shard.journal().takesMore()
-                && shard.shards().mayGrow(shard.number())
+                && shard.diskSpace().mayGrow(shard.number())
                 && publicationsWaiting < shard.settings().waitingMax();
     }
 
@@ -136,8 +136,8 @@ final class Queueing {
         if (hasRoom()) {
             return null;
         }
-        String disk = shard.shards().fullDisk();
-        return shard.shards().mayGrow(shard.number()) || disk == null
+        String disk = shard.diskSpace().fullDisk();
+        return shard.diskSpace().mayGrow(shard.number()) || disk == null
                 ? shard.journal().refusal()
                 : disk;
     }

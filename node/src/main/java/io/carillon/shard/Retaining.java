@@ -52,7 +52,7 @@ final class Retaining {
         } else if (message.payload().length == 0) {
             // [MQTT-3.3.1-6] [MQTT-3.3.1-7] [MQTT3-3.3.1-11]
             clear(message.topic(), deduplication.retained(publication));
-        } else if (!shard.shards().mayGrow(shard.number())) {
+        } else if (!shard.diskSpace().mayGrow(shard.number())) {
             shard.metrics().refused.increment();
             outcome = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
         } else if (isFull(message)) {
@@ -103,7 +103,7 @@ final class Retaining {
 
     private long share(long limit) {
         double led = shard.metrics().shardsLed.get();
-        return (long) Math.ceil(limit * (led / shard.shards().count()));
+        return (long) Math.ceil(limit * (led / shard.shardCount()));
     }
 
     private void clear(Topic topic, Heard heard) {

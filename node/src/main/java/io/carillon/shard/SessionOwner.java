@@ -1,9 +1,7 @@
 package io.carillon.shard;
 
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.Packet;
-import io.carillon.session.SubscribeCommand;
-import java.util.List;
+import io.carillon.session.SessionCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,34 +17,22 @@ public interface SessionOwner {
      */
     void attach(AttachRequest request);
 
-    /**
-     * Ends an attachment; called once for each.
-     *
-     * @param dropWill true if the client said goodbye: its will is forgotten
-     * @param sessionExpirySeconds replaces that of CONNECT, or -1 to keep it
-     */
-    void detach(String clientId, long attachment, boolean dropWill, long sessionExpirySeconds);
-
-    /** SUBSCRIBE of a durable session. */
-    void subscribe(String clientId, long attachment, SubscribeCommand command);
-
-    /** Other packets of a durable session, in order. */
-    void packets(String clientId, long attachment, List<Packet> packets);
-
-    /** The client takes packets again after {@code ClientChannel.congested}. */
-    void drained(String clientId, long attachment);
+    /** Passes a command of an attached connection on; those of an older attachment are dropped. */
+    void execute(String clientId, long attachment, SessionCommand command);
 
     /**
      * The connection has heard of {@code ClientChannel.leaderChanged}; what it tells next is for
      * that one.
      */
-    void leaderChangeSeen(String clientId, long attachment);
+    default void leaderChangeSeen(String clientId, long attachment) {}
 
     /**
      * True if connections outlive the leader of their session: {@code ClientChannel.leaderChanged}
      * comes.
      */
-    boolean leadersChange();
+    default boolean leadersChange() {
+        return false;
+    }
 
     /** True while too much waits to become durable: publishers should pause. */
     boolean congested();

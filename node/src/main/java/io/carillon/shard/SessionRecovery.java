@@ -57,7 +57,7 @@ final class SessionRecovery {
                 for (Subscription subscription : session.subscriptions().values()) {
                     shard.trie().subscribe(client.hosted(), subscription);
                 }
-                shard.shards().sessionQuota().count(client);
+                shard.sessionQuota().count(client);
             }
         }
     }

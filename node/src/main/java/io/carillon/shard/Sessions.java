@@ -100,7 +100,7 @@ final class Sessions {
             }
             client.hosted().leave();
             shard.metrics().sessions.decrementAndGet();
-            shard.shards().sessionQuota().forget(client);
+            shard.sessionQuota().forget(client);
         }
     }
 
@@ -132,14 +132,14 @@ final class Sessions {
         }
         session.save(row, before == null, effects(client));
         session.replace(StoredWills.connected(row));
-        shard.shards().sessionQuota().count(client);
+        shard.sessionQuota().count(client);
         deadlines.set(client.id, Long.MAX_VALUE);
     }
 
     /** The client is that user now: what its session takes counts for it. */
     void own(Client client, Principal principal) {
         if (!principal.equals(client.principal)) {
-            shard.shards().sessionQuota().forget(client);
+            shard.sessionQuota().forget(client);
             client.principal = principal;
         }
     }
@@ -152,7 +152,7 @@ final class Sessions {
             SessionRow row = StoredWills.read(shard, session.row()).ownedBy(principal);
             session.save(row, false, effects(client));
             leaveWillToStore(client);
-            shard.shards().sessionQuota().count(client);
+            shard.sessionQuota().count(client);
         }
     }
 
@@ -201,7 +201,7 @@ final class Sessions {
         }
         tend(client);
         leaveWillToStore(client);
-        shard.shards().sessionQuota().count(client);
+        shard.sessionQuota().count(client);
     }
 
     /** The client is away, perhaps for long. */
@@ -339,7 +339,7 @@ final class Sessions {
             session.end();
             count--;
             shard.metrics().sessions.decrementAndGet();
-            shard.shards().sessionQuota().count(client);
+            shard.sessionQuota().count(client);
         }
         SessionRow willRow = client.willRow;
         client.willRow = null;
@@ -394,7 +394,7 @@ final class Sessions {
         DurableSession session = client.session;
         if (session != null) {
             SessionRow due = takeWill(session);
-            shard.shards().sessionQuota().count(client);
+            shard.sessionQuota().count(client);
             return due;
         }
         SessionRow known = client.willRow;

@@ -4,13 +4,11 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.replication.KeyRange;
 import io.carillon.cluster.replication.ShardMachine;
 import io.carillon.loop.Loop;
-import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.ShardRecord;
-import io.carillon.session.SubscribeCommand;
 import io.carillon.storage.Batch;
-import io.carillon.topic.Targets;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Shard implements ShardMachine<ShardRecord> {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
-    private static final String ELSEWHERE = "this node does not lead the shard of the client id";
 
     private final ShardSite site;
     private final StateWriter writer;
@@ -167,87 +164,30 @@ final class Shard implements ShardMachine<ShardRecord> {
         return leadership.supervision();
     }
 
-    // The clients' side.
+    // The side of clients and the router.
 
-    void attach(AttachRequest request) {
-        if (leadership == null) {
-            request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, ELSEWHERE);
-        } else {
-            leadership.attach(request);
-        }
+    /** Runs the first task on the shard's loop if this node leads, else the second. Any thread. */
+    void post(Consumer<Leadership> ifLeader, Runnable otherwise) {
+        loop().execute(
+                        () -> {
+                            if (leadership != null) {
+                                ifLeader.accept(leadership);
+                            } else {
+                                otherwise.run();
+                            }
+                        });
     }
 
-    /** Nobody is told anything if another node leads. */
-    void confirm(Runnable then) {
-        if (leadership != null) {
-            leadership.confirm(then);
-        }
-    }
-
-    void reattach(ReattachRequest request) {
-        if (leadership == null) {
-            request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, ELSEWHERE);
-        } else {
-            leadership.reattach(request);
-        }
-    }
-
-    void detach(
-            String clientId,
-            long attachment,
-            boolean dropWill,
-            long expirySeconds,
-            @Nullable Receipt receipt) {
-        if (leadership != null) {
-            leadership.detach(clientId, attachment, dropWill, expirySeconds, receipt);
-        } else if (receipt != null) {
-            receipt.done(ReasonCode.USE_ANOTHER_SERVER);
-        }
-    }
-
-    void subscribe(String clientId, long attachment, SubscribeCommand command) {
-        if (leadership != null) {
-            leadership.subscribe(clientId, attachment, command);
-        }
-    }
-
-    void packets(String clientId, long attachment, List<Packet> packets) {
-        if (leadership != null) {
-            leadership.packets(clientId, attachment, packets);
-        }
-    }
-
-    void drained(String clientId, long attachment) {
-        if (leadership != null) {
-            leadership.drained(clientId, attachment);
-        }
-    }
-
-    // The router's side.
-
-    void handOut(Publication publication, Targets targets, @Nullable Receipt receipt) {
-        if (leadership != null) {
-            leadership.handOut(publication, targets, receipt);
-        } else if (receipt != null) {
-            receipt.done(ReasonCode.USE_ANOTHER_SERVER);
-        }
-    }
-
-    /** Takes what comes by the cluster's ways, if this node leads. */
-    void take(ShardMessage shardMessage, @Nullable Receipt receipt) {
-        if (leadership != null) {
-            leadership.take(shardMessage, receipt);
-        } else if (receipt != null) {
-            receipt.done(ReasonCode.USE_ANOTHER_SERVER);
-        }
-    }
-
-    void retain(Publication publication, @Nullable Receipt receipt) {
-        if (leadership != null) {
-            leadership.retain(publication, receipt);
-        } else if (receipt != null) {
-            receipt.done(ReasonCode.USE_ANOTHER_SERVER);
-        }
+    /** Runs the task on the shard's loop if this node leads, else tells the receipt. Any thread. */
+    void post(@Nullable Receipt receipt, Consumer<Leadership> ifLeader) {
+        loop().execute(
+                        () -> {
+                            if (leadership != null) {
+                                ifLeader.accept(leadership);
+                            } else if (receipt != null) {
+                                receipt.done(ReasonCode.USE_ANOTHER_SERVER);
+                            }
+                        });
     }
 
     /**

@@ -13,6 +13,7 @@ import io.carillon.topic.TopicTrie;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,11 @@ record ShardContext(
         TopicTrie trie,
         RouteAnnouncer routeAnnouncer,
         Supplier<ShardRouter> publisher,
-        Shards shards,
+        int shardCount,
+        SessionQuota sessionQuota,
+        DiskSpace diskSpace,
+        Rights rights,
+        Supplier<@Nullable Watcher> watcher,
         RetainedSource retained,
         ShardSettings settings,
         ShardMetrics metrics,
@@ -52,11 +57,11 @@ record ShardContext(
         boolean isFirst = !client.hasDecisions();
         DropRecord drop = client.decided(topic, qos, reason, now());
         if (isFirst) {
-            shards.sessionQuota().count(client);
+            sessionQuota.count(client);
         }
-        Watcher watcher = shards.watcher();
-        if (watcher != null) {
-            watcher.decided(client, drop);
+        Watcher watching = watcher.get();
+        if (watching != null) {
+            watching.decided(client, drop);
         }
     }
 

@@ -7,11 +7,13 @@ import io.carillon.loop.Loop;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.record.ShardRecord;
 import io.carillon.retain.RetainedMessages;
+import io.carillon.session.Watcher;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a shard has on a node, whether the node leads it or not.
@@ -30,7 +32,11 @@ record ShardSite(
         TopicTrie trie,
         RouteAnnouncer routeAnnouncer,
         Supplier<ShardRouter> publisher,
-        Shards shards,
+        int shardCount,
+        SessionQuota sessionQuota,
+        DiskSpace diskSpace,
+        Rights rights,
+        Supplier<@Nullable Watcher> watcher,
         RetainedSource retained,
         ShardSettings settings,
         ShardMetrics metrics) {
@@ -59,7 +65,11 @@ record ShardSite(
                 trie,
                 routeAnnouncer,
                 publisher,
-                shards,
+                shardCount,
+                sessionQuota,
+                diskSpace,
+                rights,
+                watcher,
                 retained,
                 settings,
                 metrics,

@@ -4,16 +4,14 @@ import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.loop.Loop;
 import io.carillon.loop.TimeOfDay;
-import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ShardRecord;
-import io.carillon.session.SubscribeCommand;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.Watcher;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
-import java.util.BitSet;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -26,26 +24,20 @@ import org.jspecify.annotations.Nullable;
  * All shards of the node, as connections and the router reach them: each call is posted to the loop
  * of the shard that decides. Any thread may call; no call blocks.
  */
-public final class Shards implements RetainedSource {
+public final class Shards implements SessionOwner, RetainedSource {
     private final ReplicatedLog<ShardRecord> log;
     private final Shard[] shards;
     private final List<Integer> all;
-    private final Rights rights;
     private final ShardMetrics metrics;
-    private final SessionQuota sessionQuota;
+    private final DiskSpace diskSpace = new DiskSpace();
+    private volatile @Nullable Watcher watcher;
 
-    private Shards(
-            ReplicatedLog<ShardRecord> log,
-            int count,
-            Rights rights,
-            SessionLimits sessions,
-            ShardMetrics metrics) {
+    private Shards(ReplicatedLog<ShardRecord> log, int count, ShardMetrics metrics) {
         this.log = log;
         this.shards = new Shard[count];
         this.all = IntStream.range(0, count).boxed().toList();
-        this.rights = rights;
+
         this.metrics = metrics;
-        this.sessionQuota = new SessionQuota(sessions, metrics.sessionBytes);
     }
 
     /**
@@ -76,7 +68,8 @@ public final class Shards implements RetainedSource {
             TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
-        Shards shards = new Shards(log, count, rights, settings.sessions(), metrics);
+        Shards shards = new Shards(log, count, metrics);
+        SessionQuota sessionQuota = new SessionQuota(settings.sessions(), metrics.sessionBytes);
         RetainedSource everywhere =
                 new RightfulRetained(retained == null ? shards : retained, rights);
         for (int i = 0; i < count; i++) {
@@ -92,7 +85,11 @@ public final class Shards implements RetainedSource {
                                     trie,
                                     routeAnnouncer,
                                     publisher,
-                                    shards,
+                                    count,
+                                    sessionQuota,
+                                    shards.diskSpace,
+                                    rights,
+                                    () -> shards.watcher,
                                     everywhere,
                                     settings,
                                     metrics));
@@ -117,55 +114,14 @@ public final class Shards implements RetainedSource {
                 () -> log.open(new ShardId(number), shard.loop(), shard), shard.loop());
     }
 
-    private volatile boolean growth = true;
-    private volatile FullElsewhere fullElsewhere = new FullElsewhere(new BitSet(), "");
-
-    /** Shards that may not grow, and the nodes whose disks are the reason. */
-    private record FullElsewhere(BitSet shards, String nodes) {}
-
-    /**
-     * Whether queues and retained messages may grow: not while the disk is nearly full. Whatever
-     * makes them smaller goes on.
-     */
-    public void allowGrowth(boolean allowed) {
-        growth = allowed;
+    /** Whether queues and retained messages may grow. */
+    public DiskSpace diskSpace() {
+        return diskSpace;
     }
 
-    /** What {@link #allowGrowth} was told last. */
-    public boolean hasDiskRoom() {
-        return growth;
-    }
-
-    /**
-     * These may not grow, whatever this node's disk has: another node has a copy of them, and no
-     * room. All others may.
-     *
-     * @param numbers never changed afterwards
-     * @param nodes the names of those nodes
-     */
-    public void stopGrowth(BitSet numbers, Collection<String> nodes) {
-        fullElsewhere =
-                new FullElsewhere(numbers, String.join(", ", nodes.stream().sorted().toList()));
-    }
-
-    boolean mayGrow(int number) {
-        return growth && !fullElsewhere.shards().get(number);
-    }
-
-    /**
-     * The disk for which queues and retained messages of this node or others may not grow, for
-     * people; null if all may.
-     */
+    @Override
     public @Nullable String fullDisk() {
-        FullElsewhere elsewhere = fullElsewhere;
-        if (!growth) {
-            return "the disk of this node has less free than storage.diskFreeMin";
-        }
-        return elsewhere.shards().isEmpty()
-                ? null
-                : "the disk of node "
-                        + elsewhere.nodes()
-                        + " has less free than storage.diskFreeMin";
+        return diskSpace.fullDisk();
     }
 
     /** Starts wills and expiries; to be called once, when all is open and the router is there. */
@@ -175,29 +131,14 @@ public final class Shards implements RetainedSource {
         }
     }
 
-    private volatile @Nullable Watcher watcher;
-
     /** From now on this one hears of decisions, or nobody. */
     public void watch(@Nullable Watcher next) {
         watcher = next;
     }
 
-    @Nullable Watcher watcher() {
-        return watcher;
-    }
-
     /** The clients of those that this node leads, for operators. */
     public SessionAdmin admin() {
         return new SessionAdmin(this);
-    }
-
-    /** What durable sessions take of this node's memory. */
-    SessionQuota sessionQuota() {
-        return sessionQuota;
-    }
-
-    Rights rights() {
-        return rights;
     }
 
     Shard at(int number) {
@@ -213,16 +154,22 @@ public final class Shards implements RetainedSource {
         return metrics;
     }
 
-    /** A connection asks to be its client's; its outlet is told. */
+    @Override
     public void attach(AttachRequest request) {
-        Shard shard = of(request.clientId());
-        shard.loop().execute(() -> shard.attach(request));
+        of(request.clientId())
+                .post(leader -> leader.attach(request), () -> ledElsewhere(request.channel()));
     }
 
     /** A connection that another leader attached announces itself; see {@link ReattachRequest}. */
     public void reattach(ReattachRequest request) {
-        Shard shard = of(request.clientId());
-        shard.loop().execute(() -> shard.reattach(request));
+        of(request.clientId())
+                .post(leader -> leader.reattach(request), () -> ledElsewhere(request.channel()));
+    }
+
+    private static void ledElsewhere(ClientChannel channel) {
+        channel.refused(
+                ReasonCode.USE_ANOTHER_SERVER,
+                "this node does not lead the shard of the client id");
     }
 
     /**
@@ -231,61 +178,24 @@ public final class Shards implements RetainedSource {
      * here, or stops being so.
      */
     public void confirm(int number, Runnable then) {
-        Shard shard = shards[number];
-        shard.loop().execute(() -> shard.confirm(then));
+        shards[number].post(leader -> leader.confirm(then), () -> {});
+    }
+
+    @Override
+    public void execute(String clientId, long attachment, SessionCommand command) {
+        execute(clientId, attachment, command, null);
     }
 
     /**
-     * An attached connection has ended; to be called once.
+     * The same, with an answer to a {@link SessionCommand.Detach}.
      *
-     * @param dropWill true after a normal DISCONNECT
-     * @param sessionExpirySeconds what DISCONNECT set, or -1 to keep what CONNECT said
+     * @param receipt told when the end is durable, or {@code USE_ANOTHER_SERVER} if the next leader
+     *     has to hear of it
      */
-    public void detach(
-            String clientId, long attachment, boolean dropWill, long sessionExpirySeconds) {
-        detach(clientId, attachment, dropWill, sessionExpirySeconds, null);
-    }
-
-    /**
-     * An attached connection has ended; to be called until that is known to be durable.
-     *
-     * @param receipt told {@code USE_ANOTHER_SERVER} if it may not be, and the next leader has to
-     *     hear of it
-     */
-    public void detach(
-            String clientId,
-            long attachment,
-            boolean dropWill,
-            long sessionExpirySeconds,
-            @Nullable Receipt receipt) {
-        Shard shard = of(clientId);
-        shard.loop()
-                .execute(
-                        () ->
-                                shard.detach(
-                                        clientId,
-                                        attachment,
-                                        dropWill,
-                                        sessionExpirySeconds,
-                                        receipt));
-    }
-
-    /** SUBSCRIBE of a durable session; SUBACK comes through the outlet. */
-    public void subscribe(String clientId, long attachment, SubscribeCommand command) {
-        Shard shard = of(clientId);
-        shard.loop().execute(() -> shard.subscribe(clientId, attachment, command));
-    }
-
-    /** UNSUBSCRIBE, acknowledgements and QoS 2 PUBLISHes of a durable session, in their order. */
-    public void packets(String clientId, long attachment, List<Packet> packets) {
-        Shard shard = of(clientId);
-        shard.loop().execute(() -> shard.packets(clientId, attachment, packets));
-    }
-
-    /** The connection of a durable session takes packets again. */
-    public void drained(String clientId, long attachment) {
-        Shard shard = of(clientId);
-        shard.loop().execute(() -> shard.drained(clientId, attachment));
+    public void execute(
+            String clientId, long attachment, SessionCommand command, @Nullable Receipt receipt) {
+        of(clientId)
+                .post(receipt, leader -> leader.execute(clientId, attachment, command, receipt));
     }
 
     /**
@@ -297,20 +207,17 @@ public final class Shards implements RetainedSource {
      */
     public void handOut(
             int number, Publication publication, Targets targets, @Nullable Receipt receipt) {
-        Shard shard = shards[number];
-        shard.loop().execute(() -> shard.handOut(publication, targets, receipt));
+        shards[number].post(receipt, leader -> leader.handOut(publication, targets, receipt));
     }
 
     /**
      * Gives a publication to one shard, in the order of the calls of one thread.
      *
-     * @param receipt told when it is stored, or {@link
-     *     io.carillon.mqtt.packet.ReasonCode#USE_ANOTHER_SERVER} if it is not taken here and now;
-     *     null if nobody waits
+     * @param receipt told when it is stored, or {@link ReasonCode#USE_ANOTHER_SERVER} if it is not
+     *     taken here and now; null if nobody waits
      */
     public void give(int number, ShardMessage shardMessage, @Nullable Receipt receipt) {
-        Shard shard = shards[number];
-        shard.loop().execute(() -> shard.take(shardMessage, receipt));
+        shards[number].post(receipt, leader -> leader.take(shardMessage, receipt));
     }
 
     /** How much there is in a shard, if it is led here; nothing if not. */
@@ -325,8 +232,8 @@ public final class Shards implements RetainedSource {
 
     /** Sets or clears the retained message of the publication's topic. */
     public void retain(Publication publication, @Nullable Receipt receipt) {
-        Shard shard = of(publication.message().topic().name());
-        shard.loop().execute(() -> shard.retain(publication, receipt));
+        of(publication.message().topic().name())
+                .post(receipt, leader -> leader.retain(publication, receipt));
     }
 
     /** {@inheritDoc} One shard, or all in turn. */
@@ -361,9 +268,7 @@ public final class Shards implements RetainedSource {
         shard.loop().execute(() -> sink.accept(shard.read(query)));
     }
 
-    /**
-     * True while so much waits to become durable that publishers of durable traffic should pause.
-     */
+    @Override
     public boolean congested() {
         return log.congested();
     }

@@ -37,11 +37,12 @@ final class SubscriptionCheck {
                     filterBytesMax);
             return ReasonCode.TOPIC_FILTER_INVALID;
         }
-        long bytes = SessionBytes.of(filter);
-        int countMax = settings.subscriptionsMax();
-        if (session.subscriptions().size() >= countMax
-                || session.subscriptionBytes() + bytes > SessionBytes.subscriptionsMax(countMax)
-                || isFull(client, bytes)) {
+        if (!SessionBytes.hasRoom(
+                        session.subscriptions().size(),
+                        session.subscriptionBytes(),
+                        filter,
+                        settings.subscriptionsMax())
+                || isFull(client, SessionBytes.of(filter))) {
             shard.metrics().subscriptionsTooMany.increment();
             return ReasonCode.QUOTA_EXCEEDED;
         }
@@ -50,6 +51,6 @@ final class SubscriptionCheck {
 
     private boolean isFull(Client client, long bytes) {
         String user = client.principal.userName();
-        return shard.shards().sessionQuota().exceededBy(bytes, user) != null;
+        return shard.sessionQuota().exceededBy(bytes, user) != null;
     }
 }

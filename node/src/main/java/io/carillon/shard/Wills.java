@@ -89,8 +89,7 @@ final class Wills {
 
     /** Access rules may have changed since CONNECT. */
     private boolean mayPublish(SessionRow row, Will will) {
-        return shard.shards()
-                .rights()
+        return shard.rights()
                 .mayPublish(
                         new Author(row.clientId(), row.principal()),
                         will.message().topic(),

@@ -255,7 +255,7 @@ final class AcrossNodesIT {
             assertEquals(2, node.metric("carillon_peer_up"), node.name());
             assertEquals(0, node.metric("carillon_forward_unanswered_bytes"), node.name());
             assertEquals(SHARDS, node.metric("carillon_shards_held"), node.name());
-            assertTrue(node.metric("carillon_shard_term{shard=\"7\"}") >= 1, node.name());
+            assertTrue(node.metric("carillon_shard_term{shard=\"3\"}") >= 1, node.name());
             assertTrue(node.metric("carillon_shard_apply_lag_entries") >= 0, node.name());
             led += node.metric("carillon_shards_elections_won_total");
         }

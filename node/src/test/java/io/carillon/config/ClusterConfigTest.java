@@ -22,9 +22,9 @@ final class ClusterConfigTest {
 
     @Test
     void aNodeOfThree() throws ConfigException {
-        ClusterConfig cluster =
+        CarillonConfig cluster =
                 Configs.read(
-                                """
+                        """
                                 node: {name: n1}
                                 cluster:
                                   enabled: true
@@ -40,32 +40,28 @@ final class ClusterConfigTest {
                                   minorityGrace: 0
                                   fillBytesPerSecond: 1MiB
                                   compareEvery: 1d
-                                """)
-                        .cluster();
+                                """);
         BindAddress reached = new BindAddress("n1.example.org", 15_701);
         BindAddress reachedByPeers = new BindAddress("2001:db8::1", 17_701);
+        assertTrue(cluster.get(ClusterKeys.ENABLED));
+        assertEquals("plant", cluster.get(ClusterKeys.NAME));
+        assertEquals(List.of("n1", "n2", "n3"), cluster.get(ClusterKeys.FOUNDERS));
+        assertEquals("a", cluster.get(ClusterKeys.ZONE));
+        assertEquals(1 << 20, cluster.get(ClusterKeys.FILL_BYTES_PER_SECOND));
+        assertEquals(86_400_000, cluster.get(ClusterKeys.COMPARE_EVERY));
+        assertEquals(5_000, cluster.get(ClusterKeys.DRAIN_TIMEOUT));
+        assertEquals(0, cluster.get(ClusterKeys.MINORITY_GRACE));
         assertEquals(
-                new ClusterConfig(
-                        true,
-                        "plant",
-                        3,
-                        16,
-                        3,
-                        List.of("n1", "n2", "n3"),
-                        Optional.of("a"),
-                        new AddressConfig(
-                                new BindAddress("0.0.0.0", 5701),
-                                Optional.of(reached),
-                                new BindAddress("::", 0),
-                                Optional.of(reachedByPeers)),
-                        new DiscoveryConfig.Seeds(
-                                List.of(reached, new BindAddress("10.0.0.2", 5701))),
-                        Optional.empty(),
-                        1 << 20,
-                        86_400_000,
-                        5_000,
-                        0),
-                cluster);
+                new AddressConfig(
+                        new BindAddress("0.0.0.0", 5701),
+                        Optional.of(reached),
+                        new BindAddress("::", 0),
+                        Optional.of(reachedByPeers)),
+                cluster.addresses());
+        assertEquals(
+                new DiscoveryConfig.Seeds(List.of(reached, new BindAddress("10.0.0.2", 5701))),
+                cluster.discovery());
+        assertEquals(Optional.empty(), cluster.clusterTls());
         assertEquals(reached, cluster.addresses().member());
         assertEquals(reachedByPeers, cluster.addresses().peer());
     }
@@ -148,8 +144,7 @@ final class ClusterConfigTest {
                 "n1",
                 Configs.effective("", Map.of("CARILLON_NODE_NAME", "n1"), ENABLED)
                         .config()
-                        .node()
-                        .name());
+                        .get(NodeKeys.NAME));
     }
 
     @Test
@@ -190,7 +185,7 @@ final class ClusterConfigTest {
                                 "cluster.tls.certificate=" + file,
                                 "cluster.tls.privateKey=" + file,
                                 "cluster.tls.authority=" + file)
-                        .tls());
+                        .clusterTls());
     }
 
     @ParameterizedTest
@@ -223,11 +218,9 @@ final class ClusterConfigTest {
         assertEquals(config.config(), Configs.read(config.toYaml()));
     }
 
-    private static ClusterConfig clustered(String... sets) throws ConfigException {
+    private static CarillonConfig clustered(String... sets) throws ConfigException {
         return Configs.read(
-                        "",
-                        Stream.concat(Stream.of(ENABLED, NAMED), Stream.of(sets))
-                                .toArray(String[]::new))
-                .cluster();
+                "",
+                Stream.concat(Stream.of(ENABLED, NAMED), Stream.of(sets)).toArray(String[]::new));
     }
 }

@@ -23,10 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * another one variables of the environment in the same form.
  */
 final class ConfigFuzzTest {
-    private static final List<Key<?>> KEYS =
-            CarillonConfig.KEYS.sections().stream()
-                    .<Key<?>>flatMap(section -> section.keys().stream())
-                    .toList();
+    private static final List<Key<?>> KEYS = CarillonConfig.KEYS.all();
 
     @FuzzTest
     void configOrConfigException(byte[] input) throws ConfigException {

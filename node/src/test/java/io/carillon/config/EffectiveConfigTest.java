@@ -27,14 +27,14 @@ final class EffectiveConfigTest {
                         "mqtt.maxPacketSize=1048577",
                         "node.name=null");
         assertEquals(config.config(), Configs.read(config.toYaml()));
-        assertEquals("null", config.config().node().name());
-        assertEquals(SessionConfig.NEVER, config.config().mqtt().session().expirySecondsMax());
+        assertEquals("null", config.config().get(NodeKeys.NAME));
+        assertEquals(MqttKeys.NEVER * 1_000, config.config().get(MqttKeys.SESSION_EXPIRY_MAX));
     }
 
     @Test
     void ofTheDefaultsGivesThemBack() throws ConfigException {
         String yaml = Configs.effective("", Map.of()).toYaml();
-        assertEquals(DefaultsTest.DEFAULTS, Configs.read(yaml));
+        assertEquals(Configs.read(""), Configs.read(yaml));
     }
 
     @Test
@@ -51,7 +51,7 @@ final class EffectiveConfigTest {
         String yaml = Configs.effective("", Map.of(), "node.name=" + name).toYaml();
         assertTrue(yaml.startsWith("node:\n  name: '" + name + "' #"), yaml);
         assertTrue(yaml.contains("\n  shards: 16\n"), yaml);
-        assertEquals(name, Configs.read(yaml).node().name());
+        assertEquals(name, Configs.read(yaml).get(NodeKeys.NAME));
     }
 
     @Test

@@ -11,11 +11,6 @@ import org.junit.jupiter.api.Test;
 final class MemoryBudgetTest {
     private static final long MIB = 1L << 20;
 
-    private static StorageConfig storage(MemoryBudget memory, String... settings)
-            throws ConfigException {
-        return read(memory, settings).config().storage();
-    }
-
     private static EffectiveConfig read(MemoryBudget memory, String... settings)
             throws ConfigException {
         return new ConfigReader(Map.of(), "host", memory).read(Optional.empty(), List.of(settings));
@@ -24,8 +19,8 @@ final class MemoryBudgetTest {
     @Test
     void aLargeMachineHasTheUsualSizes() throws ConfigException {
         MemoryBudget memory = MemoryBudget.of(16_384 * MIB, 4_096 * MIB);
-        assertEquals(64 * MIB, storage(memory).blockCacheBytes());
-        assertEquals(64 * MIB, storage(memory).writeBuffersBytes());
+        assertEquals(64 * MIB, read(memory).config().get(StorageKeys.BLOCK_CACHE));
+        assertEquals(64 * MIB, read(memory).config().get(StorageKeys.WRITE_BUFFERS));
         assertEquals(4_096 * MIB, memory.bufferBytes());
         assertEquals(100, memory.scaled(100));
         assertEquals(List.of(), memory.warnings());
@@ -38,7 +33,9 @@ final class MemoryBudgetTest {
             MemoryBudget memory = MemoryBudget.of(total * MIB, (total - 150) / 2 * MIB);
             assertTrue(memory.otherBytes() >= 150 * MIB, memory::describe);
             assertTrue(memory.bufferBytes() >= 16 * MIB, memory::describe);
-            assertTrue(storage(memory).writeBuffersBytes() >= 8 * MIB, memory::describe);
+            assertTrue(
+                    read(memory).config().get(StorageKeys.WRITE_BUFFERS) >= 8 * MIB,
+                    memory::describe);
             assertTrue(memory.scaled(64 * MIB) <= memory.heapBytes() / 16, memory::describe);
             assertEquals(List.of(), memory.warnings());
         }
@@ -48,7 +45,7 @@ final class MemoryBudgetTest {
     void whatIsSetCounts() throws ConfigException {
         MemoryBudget small = MemoryBudget.of(512 * MIB, 180 * MIB);
         EffectiveConfig config = read(small, "storage.blockCache=100MiB");
-        assertEquals(100 * MIB, config.config().storage().blockCacheBytes());
+        assertEquals(100 * MIB, config.config().get(StorageKeys.BLOCK_CACHE));
         assertEquals(100 * MIB, config.config().memory().blockCacheBytes());
         assertTrue(config.toYaml().contains("# memory: 512 MiB = heap 180, "), config.toYaml());
     }
@@ -57,7 +54,7 @@ final class MemoryBudgetTest {
     void aPacketIsNoLargerThanTheMemoryAllows() throws ConfigException {
         MemoryBudget small = MemoryBudget.of(512 * MIB, 180 * MIB);
         EffectiveConfig config = read(small, "mqtt.maxPacketSize=64MiB");
-        assertEquals(small.packetBytesMax(), config.config().mqtt().packet().packetBytesMax());
+        assertEquals(small.packetBytesMax(), (long) config.config().get(MqttKeys.MAX_PACKET_SIZE));
         String warnings = config.config().warnings().toString();
         assertTrue(warnings.contains("the most for which this node has memory"), warnings);
         assertEquals(List.of(), read(small).config().warnings());

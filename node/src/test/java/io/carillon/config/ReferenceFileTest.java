@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +26,7 @@ final class ReferenceFileTest {
     void givesTheDefaults() throws ConfigException {
         EffectiveConfig config =
                 new ConfigReader(Map.of(), "host-1").read(Optional.of(DELIVERED), List.of());
-        assertEquals(DefaultsTest.DEFAULTS, config.config());
+        assertEquals(Configs.read(""), config.config());
     }
 
     /** Whoever removes each # before a key has set each key to its default or example. */
@@ -52,21 +53,16 @@ final class ReferenceFileTest {
             yaml = yaml.replace(file, Files.createFile(dir.resolve(file)).toString());
         }
         CarillonConfig config = Configs.read(yaml);
-        CarillonConfig defaults = DefaultsTest.DEFAULTS;
-        assertEquals("node-1", config.node().name());
+        CarillonConfig defaults = Configs.read("");
+        assertEquals("node-1", config.get(NodeKeys.NAME));
         assertEquals(defaults.listeners().get("tcp"), config.listeners().get("tcp"));
         assertEquals(defaults.listeners().get("websocket"), config.listeners().get("websocket"));
-        assertEquals(defaults.mqtt(), config.mqtt());
-        StorageConfig storage = defaults.storage();
-        assertEquals(
-                new StorageConfig(
-                        storage.fsync(),
-                        storage.blockCacheBytes(),
-                        storage.writeBuffersBytes(),
-                        storage.diskFreeBytesMin(),
-                        Optional.of(Path.of("/var/backups/carillon")),
-                        storage.salvage()),
-                config.storage());
+        assertEquals(Path.of("/var/backups/carillon"), config.backupDir());
+        for (Key<?> key : CarillonConfig.KEYS.all()) {
+            if (key.standard() != null && Set.of("mqtt", "storage").contains(key.section())) {
+                assertEquals(defaults.get(key), config.get(key), key.path());
+            }
+        }
         for (Section section : CarillonConfig.KEYS.sections()) {
             for (Key<?> key : section.keys()) {
                 String leaf = key.path().substring(key.path().lastIndexOf('.') + 1);

@@ -28,18 +28,20 @@ final class SourcesTest {
                                         "CARILLON_NODE_DATADIR", "/env"),
                                 "node.name=from-set")
                         .config();
-        assertEquals(new NodeConfig("from-set", Path.of("/env"), 0, 5_000, 0), config.node());
-        assertEquals(16, config.cluster().shards());
+        assertEquals("from-set", config.get(NodeKeys.NAME));
+        assertEquals(Path.of("/env"), config.dataDir());
+        assertEquals(5_000, config.get(NodeKeys.SHUTDOWN_TIMEOUT));
+        assertEquals(16, config.get(ClusterKeys.SHARDS));
     }
 
     @Test
     void theLaterSetWins() throws ConfigException {
-        assertEquals("b", Configs.read("", "node.name=a", "node.name = b ").node().name());
+        assertEquals("b", Configs.read("", "node.name=a", "node.name = b ").get(NodeKeys.NAME));
     }
 
     @Test
     void aValueMayHoldAnEqualsSign() throws ConfigException {
-        assertEquals(Path.of("/a=b"), Configs.read("", "node.dataDir=/a=b").node().dataDir());
+        assertEquals(Path.of("/a=b"), Configs.read("", "node.dataDir=/a=b").dataDir());
     }
 
     @Test
@@ -91,12 +93,12 @@ final class SourcesTest {
         CarillonConfig config =
                 Configs.read("auth: {allowAnonymous: True}\nhttp: {enabled: FALSE}\n");
         assertEquals(AnonymousPolicy.TRUE, config.auth().allowAnonymous());
-        assertEquals(Configs.read("", "http.enabled=false").http(), config.http());
+        assertEquals(false, config.get(HttpKeys.ENABLED));
     }
 
     @Test
     void aPathMayBeginAtHome() throws ConfigException {
-        Path folder = Configs.read("node: {dataDir: ~/carillon}").node().dataDir();
+        Path folder = Configs.read("node: {dataDir: ~/carillon}").dataDir();
         assertTrue(folder.isAbsolute() && folder.endsWith("carillon"), folder.toString());
     }
 
@@ -121,6 +123,6 @@ final class SourcesTest {
 
     @Test
     void partsWithoutKeysAreEmpty() throws ConfigException {
-        assertEquals(DefaultsTest.DEFAULTS, Configs.read("node:\nmqtt:\n  queue:\nlisteners:\n"));
+        assertEquals(Configs.read(""), Configs.read("node:\nmqtt:\n  queue:\nlisteners:\n"));
     }
 }

@@ -27,8 +27,8 @@ final class StartupTest {
                 assertInstanceOf(
                         Startup.Run.class,
                         start("--set", "node.name=b", "--config", file.toString()));
-        assertEquals("b", run.config().node().name());
-        assertEquals(Path.of("/d"), run.config().node().dataDir());
+        assertEquals("b", run.config().get(NodeKeys.NAME));
+        assertEquals(Path.of("/d"), run.config().dataDir());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.DiscoveryConfig;
+import io.carillon.config.NodeKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -38,10 +39,10 @@ final class ComposeIT {
                         new ConfigReader(environment, service.getKey())
                                 .read(Optional.of(FOLDER.resolve("carillon.yaml")), List.of())
                                 .config();
-                nodes.add(config.cluster().addresses().member().toString());
-                assertEquals(config.node().name(), config.cluster().addresses().peer().host());
+                nodes.add(config.addresses().member().toString());
+                assertEquals(config.get(NodeKeys.NAME), config.addresses().peer().host());
                 seeds.addAll(
-                        ((DiscoveryConfig.Seeds) config.cluster().discovery())
+                        ((DiscoveryConfig.Seeds) config.discovery())
                                 .addresses().stream().map(Object::toString).toList());
             }
             for (String volume : (List<String>) service.getValue().get("volumes")) {

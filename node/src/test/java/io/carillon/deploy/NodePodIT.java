@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.BindAddress;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.HttpKeys;
 import io.carillon.config.ListenerConfig;
+import io.carillon.config.NodeKeys;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerPort;
@@ -46,9 +48,9 @@ final class NodePodIT {
                 reached.add(port(listener.bind(), listener.type().isDatagram() ? "UDP" : "TCP"));
             }
         }
-        reached.add(port(config.http().bind(), "TCP"));
-        reached.add(port(config.cluster().addresses().bind(), "TCP"));
-        reached.add(port(config.cluster().addresses().peerBind(), "TCP"));
+        reached.add(port(config.get(HttpKeys.BIND), "TCP"));
+        reached.add(port(config.addresses().bind(), "TCP"));
+        reached.add(port(config.addresses().peerBind(), "TCP"));
         Map<String, String> ports = new TreeMap<>();
         for (V1ContainerPort port : container.getPorts()) {
             String protocol = Optional.ofNullable(port.getProtocol()).orElse("TCP");
@@ -56,7 +58,7 @@ final class NodePodIT {
         }
         assertEquals(reached, new TreeSet<>(ports.values()));
         assertEquals(reached.size(), container.getPorts().size());
-        assertEquals(new BindAddress("10.1.2.3", 5701), config.cluster().addresses().member());
+        assertEquals(new BindAddress("10.1.2.3", 5701), config.addresses().member());
 
         for (V1Probe probe :
                 List.of(
@@ -75,7 +77,7 @@ final class NodePodIT {
                         .mapToLong(lifecycle -> lifecycle.getPreStop().getSleep().getSeconds())
                         .sum();
         long graceMillis = pod.spec().getTerminationGracePeriodSeconds() * 1000;
-        assertTrue(graceMillis > preStop * 1000 + config.node().shutdownTimeoutMillis());
+        assertTrue(graceMillis > preStop * 1000 + config.get(NodeKeys.SHUTDOWN_TIMEOUT));
     }
 
     private static String port(BindAddress address, String protocol) {

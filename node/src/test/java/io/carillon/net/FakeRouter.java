@@ -1,5 +1,6 @@
 package io.carillon.net;
 
+import io.carillon.delivery.MessageRouter;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.lane.EventLoopDeliveries;

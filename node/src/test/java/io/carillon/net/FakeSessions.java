@@ -2,6 +2,7 @@ package io.carillon.net;
 
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
@@ -55,23 +56,14 @@ final class FakeSessions implements SessionOwner {
     }
 
     @Override
-    public void detach(String clientId, long attachment, boolean dropWill, long sessionExpiry) {
-        detached.add(new Detached(clientId, attachment, dropWill, sessionExpiry));
-    }
-
-    @Override
-    public void subscribe(String clientId, long attachment, SubscribeCommand command) {
-        subscribes.add(command);
-    }
-
-    @Override
-    public void packets(String clientId, long attachment, List<Packet> batch) {
-        packets.addAll(batch);
-    }
-
-    @Override
-    public void drained(String clientId, long attachment) {
-        drained++;
+    public void execute(String clientId, long attachment, SessionCommand command) {
+        switch (command) {
+            case SessionCommand.Detach(boolean dropWill, long expiry) ->
+                    detached.add(new Detached(clientId, attachment, dropWill, expiry));
+            case SubscribeCommand subscribe -> subscribes.add(subscribe);
+            case SessionCommand.Packets(var batch) -> packets.addAll(batch);
+            case SessionCommand.Flow _ -> drained++;
+        }
     }
 
     @Override

@@ -17,6 +17,7 @@ import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
 import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.EffectiveConfig;
+import io.carillon.node.deployment.StartException;
 import io.carillon.storage.StorageException;
 import io.netty.pkitesting.CertificateBuilder;
 import java.net.InetSocketAddress;

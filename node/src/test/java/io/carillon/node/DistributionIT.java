@@ -146,7 +146,8 @@ final class DistributionIT {
                         LAUNCHER,
                         Map.of(
                                 "CARILLON_JAVA_OPTS",
-                                "-Xmx256m -XX:AOTMode=on -XX:+PrintCommandLineFlags -version"));
+                                "-Xmx256m -XX:AOTMode=on -XX:+PrintCommandLineFlags"),
+                        "--version");
 
         assertEquals(0, outcome.status, outcome.output);
         assertTrue(
@@ -157,7 +158,7 @@ final class DistributionIT {
     @Test
     void optionsThatDoNotFitTheCacheAreNoError() throws Exception {
         Outcome outcome =
-                launch(LAUNCHER, Map.of("CARILLON_JAVA_OPTS", "-XX:+UseZGC -Xmx256m -version"));
+                launch(LAUNCHER, Map.of("CARILLON_JAVA_OPTS", "-XX:+UseZGC -Xmx256m"), "--version");
 
         assertEquals(0, outcome.status, outcome.output);
         assertFalse(outcome.output.contains("AOT"), outcome.output);
@@ -273,9 +274,11 @@ final class DistributionIT {
 
     private record Outcome(int status, String output) {}
 
-    private static Outcome launch(Path launcher, Map<String, String> environment)
+    private static Outcome launch(
+            Path launcher, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(launcher.toString()).redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
         builder.environment()
                 .keySet()
                 .removeIf(name -> name.startsWith("CARILLON_") || name.equals("JAVA_HOME"));

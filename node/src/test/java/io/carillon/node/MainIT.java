@@ -13,8 +13,8 @@ import io.carillon.cluster.ownership.ShardMap;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.BootstrapStatus;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
+import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigReader;
-import io.carillon.config.StorageConfig;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.storage.Store;
@@ -137,12 +137,9 @@ final class MainIT {
         BootstrapRecord bootstrapRecord =
                 new BootstrapRecord(
                         "carillon", 1, List.of(other), ShardMap.place(16, 1, List.of(other)));
-        StorageConfig storage =
-                new ConfigReader(Map.of(), "host")
-                        .read(Optional.empty(), List.of())
-                        .config()
-                        .storage();
-        try (Store store = RocksStore.open(data(), Core.spaces(), Limits.store(storage))) {
+        CarillonConfig config =
+                new ConfigReader(Map.of(), "host").read(Optional.empty(), List.of()).config();
+        try (Store store = RocksStore.open(data(), Core.spaces(), Limits.store(config))) {
             new StoredBootstrapRecord(store, ClusterCore.SPACE)
                     .hold(new BootstrapStatus(other.voter(), bootstrapRecord, true));
         }

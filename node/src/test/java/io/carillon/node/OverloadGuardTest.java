@@ -2,7 +2,6 @@ package io.carillon.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.carillon.config.OverloadConfig;
 import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.node.OverloadGuard.Relief;
 import java.util.List;
@@ -17,7 +16,8 @@ final class OverloadGuardTest {
 
     private OverloadGuard guard(long delayMax, int heapMax) {
         return new OverloadGuard(
-                new OverloadConfig(delayMax, heapMax),
+                delayMax,
+                heapMax,
                 () -> TimeUnit.MILLISECONDS.toNanos(delayMillis),
                 () -> heapPercent,
                 lanes);

@@ -27,6 +27,7 @@ import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.Publication;
 import io.carillon.shard.ShardMessage.Purpose.Matching;
@@ -112,10 +113,10 @@ final class PeerCodecTest {
                 new SessionMessage.AllAnnounced(4, 0),
                 new SessionMessage.AskStanding(5, 15),
                 new SessionMessage.Standing(Long.MAX_VALUE, 1),
-                new SessionMessage.Detach(3, true, -1),
-                new SessionMessage.ToSubscribe(3, command),
-                new SessionMessage.ToSession(3, packets),
-                new SessionMessage.Flow(3, true),
+                new SessionMessage.Command(3, new SessionCommand.Detach(true, -1)),
+                new SessionMessage.Command(3, command),
+                new SessionMessage.Command(3, new SessionCommand.Packets(packets)),
+                new SessionMessage.Command(3, new SessionCommand.Flow(true)),
                 new SessionMessage.Attached(1, 3, true, false),
                 new SessionMessage.Refused(1, ReasonCode.NOT_AUTHORIZED, "another user"),
                 new SessionMessage.ToClient(1, packets),
@@ -207,7 +208,8 @@ final class PeerCodecTest {
 
     @Test
     void whatBelongsToNoSessionIsNotSent() {
-        PeerMessage wrong = new SessionMessage.ToSession(1, List.of(new Pingreq()));
+        PeerMessage wrong =
+                new SessionMessage.Command(1, new SessionCommand.Packets(List.of(new Pingreq())));
         assertThrows(IllegalArgumentException.class, () -> PeerCodec.encode(wrong));
     }
 }

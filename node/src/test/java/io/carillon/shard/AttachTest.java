@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.SessionCommand.Detach;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -330,7 +331,7 @@ class AttachTest {
     @Test
     void disconnectMaySetAnotherExpiry() {
         TestClient client = TestClient.durable(node, "c");
-        node.shards.detach("c", client.outlet.attachment(), true, 5);
+        node.shards.execute("c", client.outlet.attachment(), new Detach(true, 5));
         node.advanceSeconds(7);
         node.assertEmptyStore();
     }

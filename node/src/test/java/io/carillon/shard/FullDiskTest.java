@@ -37,11 +37,11 @@ class FullDiskTest {
     @Test
     void exactlyOnceWaitsInItsOrder() {
         TestClient.durable(node, "r").subscribe("a", QoS.EXACTLY_ONCE).vanish();
-        node.shards.allowGrowth(false);
+        node.shards.diskSpace().allowGrowth(false);
         publisher.send(publish(1, "x", false), publish(2, "y", true));
         node.advanceSeconds(1);
         assertEquals(List.of(), publisher.take());
-        node.shards.allowGrowth(true);
+        node.shards.diskSpace().allowGrowth(true);
         node.advanceSeconds(1);
         assertEquals(List.of("pubrec #1", "pubrec #2"), publisher.take());
         assertEquals(List.of("a=x q2", "a=y q2"), got());
@@ -50,7 +50,7 @@ class FullDiskTest {
     @Test
     void whatMayComeAgainIsRefused() {
         TestClient.durable(node, "r").subscribe("a", QoS.AT_LEAST_ONCE).vanish();
-        node.shards.allowGrowth(false);
+        node.shards.diskSpace().allowGrowth(false);
         TestNode.TestReceipt receipt = node.publish("a", "x", QoS.AT_LEAST_ONCE);
         node.run();
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, receipt.outcome());
@@ -62,10 +62,10 @@ class FullDiskTest {
         TestClient.durable(node, "r").subscribe("a", QoS.EXACTLY_ONCE).vanish();
         TestClient mortal =
                 TestClient.connect(node, "m", TestClient.Options.DURABLE.will("a", "bye", 0));
-        node.shards.allowGrowth(false);
+        node.shards.diskSpace().allowGrowth(false);
         mortal.vanish();
         node.advanceSeconds(2);
-        node.shards.allowGrowth(true);
+        node.shards.diskSpace().allowGrowth(true);
         node.advanceSeconds(1);
         assertEquals(List.of("a=bye q2"), got());
     }
@@ -74,7 +74,7 @@ class FullDiskTest {
     @Test
     void aCrashMeanwhileLosesNothing() {
         TestClient.durable(node, "r").subscribe("a", QoS.EXACTLY_ONCE).vanish();
-        node.shards.allowGrowth(false);
+        node.shards.diskSpace().allowGrowth(false);
         publisher.send(publish(1, "x", false));
         node.run();
         node = node.crash();
@@ -88,12 +88,12 @@ class FullDiskTest {
     @Test
     void whatIsTooMuchIsRefused() {
         TestClient.durable(node, "r").subscribe("a", QoS.EXACTLY_ONCE).vanish();
-        node.shards.allowGrowth(false);
+        node.shards.diskSpace().allowGrowth(false);
         String large = "x".repeat(9 << 20);
         publisher.send(publish(1, large, false), publish(2, large, false));
         node.run();
         assertEquals(List.of(), publisher.take(), "answers come in order");
-        node.shards.allowGrowth(true);
+        node.shards.diskSpace().allowGrowth(true);
         node.advanceSeconds(1);
         assertEquals("pubrec #2 IMPLEMENTATION_SPECIFIC_ERROR", publisher.take().get(1));
     }

@@ -19,6 +19,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.publish.NoPublisher;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
@@ -170,7 +171,7 @@ class LeadershipChangeTest {
         Subscription subscription =
                 new Subscription(
                         TopicFilter.of(filter), SubscriptionOptions.of(QoS.AT_LEAST_ONCE), 0);
-        shards.subscribe(
+        shards.execute(
                 client,
                 outlet.attachment(),
                 new SubscribeCommand(1, List.of(new SubscribeCommand.Granted(subscription))));
@@ -462,7 +463,7 @@ class LeadershipChangeTest {
         run();
         assertEquals(List.of(group + " of 1: 1 of 1", group + " of 1: 2 of 2"), told);
         told.clear();
-        shards.detach("anna", anna.attachment(), false, -1);
+        shards.execute("anna", anna.attachment(), new Detach(false, -1));
         run();
         assertEquals(List.of(group + " of 1: 1 of 2"), told);
         told.clear();

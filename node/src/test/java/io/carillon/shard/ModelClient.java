@@ -16,6 +16,9 @@ import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
+import io.carillon.session.SessionCommand;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -97,7 +100,8 @@ final class ModelClient {
             publisher.forget();
         }
         outlet = new FakeOutlet();
-        outlet.whenClosed = answer -> node.shards.detach(id, answer.attachment(), false, -1);
+        outlet.whenClosed =
+                answer -> node.shards.execute(id, answer.attachment(), new Detach(false, -1));
         will = newWill;
         read = 0;
         begun = false;
@@ -119,9 +123,10 @@ final class ModelClient {
         }
         old.gone = true;
         if (heard && old.attached == null) {
-            old.whenTooLate = answer -> node.shards.detach(id, answer.attachment(), true, -1);
+            old.whenTooLate =
+                    answer -> node.shards.execute(id, answer.attachment(), new Detach(true, -1));
         } else if (heard) {
-            node.shards.detach(id, old.attachment(), false, -1);
+            node.shards.execute(id, old.attachment(), new Detach(false, -1));
         }
     }
 
@@ -129,7 +134,7 @@ final class ModelClient {
     void leave(TestNode node) {
         FakeOutlet now = outlet;
         assertNotNull(now);
-        node.shards.detach(id, now.attachment(), true, 0);
+        node.shards.execute(id, now.attachment(), new Detach(true, 0));
         outlet = null;
     }
 
@@ -138,7 +143,7 @@ final class ModelClient {
         if (now != null) {
             now.congested = congested;
             if (!congested && now.attached != null) {
-                node.shards.drained(id, now.attachment());
+                node.shards.execute(id, now.attachment(), SessionCommand.WRITABLE);
             }
         }
     }
@@ -182,7 +187,7 @@ final class ModelClient {
                 Subscription subscription = TestClient.subscription(filter, QoS.EXACTLY_ONCE);
                 items.add(new SubscribeCommand.Granted(subscription));
             }
-            node.shards.subscribe(id, attached.attachment(), new SubscribeCommand(1, items));
+            node.shards.execute(id, attached.attachment(), new SubscribeCommand(1, items));
         }
         publisher.resend(node, now);
     }
@@ -250,7 +255,7 @@ final class ModelClient {
                 default -> {}
             }
         }
-        node.shards.packets(id, now.attachment(), List.copyOf(first));
+        node.shards.execute(id, now.attachment(), new Packets(List.copyOf(first)));
         first.clear();
     }
 }

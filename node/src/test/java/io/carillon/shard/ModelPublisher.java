@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.SessionCommand.Packets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,8 @@ final class ModelPublisher {
     private void send(TestNode node, FakeOutlet outlet, int packetId, Sent sent, boolean again) {
         Publication publication = sent.publication();
         if (sent.released()) {
-            node.shards.packets(id, outlet.attachment(), List.of(new Pubrel(packetId)));
+            node.shards.execute(
+                    id, outlet.attachment(), new Packets(List.of(new Pubrel(packetId))));
         } else if (publication.qos() == QoS.EXACTLY_ONCE) {
             Publish packet =
                     new Publish(
@@ -73,7 +75,7 @@ final class ModelPublisher {
                             publication.retain(),
                             again,
                             packetId);
-            node.shards.packets(id, outlet.attachment(), List.of(packet));
+            node.shards.execute(id, outlet.attachment(), new Packets(List.of(packet)));
         } else {
             Receipt receipt = outcome -> acknowledged(outlet, packetId, sent, outcome);
             ReasonCode outcome =

@@ -15,6 +15,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.QueueLimits;
+import io.carillon.session.SessionCommand;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -223,7 +224,7 @@ class QueueingTest {
         }
         assertEquals(3, client.outlet.sent.size());
         client.outlet.congestedFrom = Integer.MAX_VALUE;
-        node.shards.drained("c", client.outlet.attachment());
+        node.shards.execute("c", client.outlet.attachment(), SessionCommand.WRITABLE);
         node.run();
         assertEquals(11, client.outlet.sent.size());
     }

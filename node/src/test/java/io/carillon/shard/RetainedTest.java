@@ -15,6 +15,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.QueueLimits;
+import io.carillon.session.SessionCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -361,7 +362,7 @@ class RetainedTest {
         }
         assertEquals(List.of(), client.take());
         client.outlet.congested = false;
-        node.shards.drained("c", client.outlet.attachment());
+        node.shards.execute("c", client.outlet.attachment(), SessionCommand.WRITABLE);
         String flag = count > 1_024 ? " retain" : "";
         assertEquals(
                 IntStream.range(0, count)

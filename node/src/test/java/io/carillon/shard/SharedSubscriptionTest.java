@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.SessionCommand.Detach;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -105,7 +106,7 @@ class SharedSubscriptionTest {
                 for (int i = 0; i < 6; i++) {
                     TestClient.durable(node, "m" + i).subscribe(FILTER, QoS.EXACTLY_ONCE).vanish();
                 }
-                node.shards.detach("leaving", leaving.outlet.attachment(), true, 0);
+                node.shards.execute("leaving", leaving.outlet.attachment(), new Detach(true, 0));
                 for (int i = 0; i < turns; i++) {
                     node.loops.forEach(loop -> loop.runTurn());
                 }
@@ -142,7 +143,7 @@ class SharedSubscriptionTest {
         TestClient leaving = TestClient.durable(node, "leaving");
         leaving.subscribe(FILTER, QoS.AT_LEAST_ONCE);
         TestClient.durable(node, "staying").subscribe(FILTER, QoS.AT_LEAST_ONCE).vanish();
-        node.shards.detach("leaving", leaving.outlet.attachment(), true, 0);
+        node.shards.execute("leaving", leaving.outlet.attachment(), new Detach(true, 0));
         TestNode.TestReceipt receipt = node.publish("a", "x", QoS.AT_LEAST_ONCE);
         assertNull(receipt.outcome());
         node.run();

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.SessionCommand.Detach;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +54,7 @@ class StoreFailureTest {
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, client.outlet.closed);
         assertEquals(sent, client.outlet.sent.size());
         assertEquals(0, node.metrics.sessionsOnline.get());
-        node.shards.detach("c", client.outlet.attachment(), false, -1);
+        node.shards.execute("c", client.outlet.attachment(), new Detach(false, -1));
         TestNode.TestReceipt later = node.publish("a", "y", QoS.AT_LEAST_ONCE);
         node.advanceSeconds(5);
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, later.outcome());

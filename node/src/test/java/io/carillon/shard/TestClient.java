@@ -19,6 +19,8 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +82,7 @@ final class TestClient {
     static TestClient ask(TestNode node, String id, Options options) {
         TestClient client = new TestClient(node, id);
         client.outlet.whenClosed =
-                attached -> node.shards.detach(id, attached.attachment(), false, -1);
+                attached -> node.shards.execute(id, attached.attachment(), new Detach(false, -1));
         node.shards.attach(
                 new AttachRequest(
                         id,
@@ -114,19 +116,19 @@ final class TestClient {
 
     /** The connection breaks. */
     void vanish() {
-        node.shards.detach(id, outlet.attachment(), false, -1);
+        node.shards.execute(id, outlet.attachment(), new Detach(false, -1));
         node.run();
     }
 
     /** DISCONNECT. */
     void leave() {
-        node.shards.detach(id, outlet.attachment(), true, -1);
+        node.shards.execute(id, outlet.attachment(), new Detach(true, -1));
         node.run();
     }
 
     /** DISCONNECT that ends the session. */
     void endSession() {
-        node.shards.detach(id, outlet.attachment(), true, 0);
+        node.shards.execute(id, outlet.attachment(), new Detach(true, 0));
         node.run();
     }
 
@@ -144,7 +146,7 @@ final class TestClient {
         for (Subscription subscription : subscriptions) {
             items.add(new SubscribeCommand.Granted(subscription));
         }
-        node.shards.subscribe(id, outlet.attachment(), new SubscribeCommand(++packetIds, items));
+        node.shards.execute(id, outlet.attachment(), new SubscribeCommand(++packetIds, items));
     }
 
     static Subscription subscription(String filter, QoS qos) {
@@ -160,7 +162,7 @@ final class TestClient {
     }
 
     void send(Packet... packets) {
-        node.shards.packets(id, outlet.attachment(), List.of(packets));
+        node.shards.execute(id, outlet.attachment(), new Packets(List.of(packets)));
     }
 
     /** What has come since the last call. */

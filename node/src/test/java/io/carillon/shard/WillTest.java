@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.session.SessionCommand.Detach;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -172,7 +173,7 @@ class WillTest {
     void aWillIsQueuedOnceWhereverACrashFallsIn() {
         for (int kept = 0; kept < 12; kept++) {
             TestClient owner = TestClient.connect(node, "d", WITH_WILL);
-            node.shards.detach("d", owner.outlet.attachment(), false, -1);
+            node.shards.execute("d", owner.outlet.attachment(), new Detach(false, -1));
             for (int i = 0; i < 6; i++) {
                 node.loops.forEach(loop -> loop.runTurn());
             }

@@ -29,7 +29,8 @@ public final class BrokerProcess implements AutoCloseable {
     /** Options of Java with which a process that lives for seconds takes least processor time. */
     public static final String SHORT_LIFE =
             "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions"
-                    + " -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0";
+                    + " -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0"
+                    + " -XX:+UseTransparentHugePages -Xmn16m -XX:-UsePerfData";
 
     private static final String READY = "carillon ready";
     private static final String LEAK = "LEAK: ";

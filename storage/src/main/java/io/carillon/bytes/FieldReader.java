@@ -31,6 +31,15 @@ public final class FieldReader {
         return getByte() != 0;
     }
 
+    /** Eight bytes, the highest first. */
+    public long getLong() {
+        long value = 0;
+        for (int i = 0; i < Long.BYTES; i++) {
+            value = value << 8 | getByte();
+        }
+        return value;
+    }
+
     public long getNumber() {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
@@ -59,8 +68,13 @@ public final class FieldReader {
 
     /** A number of things that follow, each at least a byte. */
     public int getCount() {
+        return getCount(1);
+    }
+
+    /** A number of things that follow, each of so many bytes or more. */
+    public int getCount(int bytesMin) {
         long count = getNumber();
-        if (count < 0 || count > bytes.length - position) {
+        if (count < 0 || count > (bytes.length - position) / bytesMin) {
             throw damaged.get();
         }
         return (int) count;

@@ -23,8 +23,6 @@ import io.carillon.net.ConnectionFactory;
 import io.carillon.net.ListenerInfo;
 import io.carillon.net.RouteBarrier;
 import io.carillon.net.lane.EventLoopDeliveries;
-import io.carillon.node.RouterPort;
-import io.carillon.node.ShardSessions;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.Rights;
 import io.carillon.shard.RouteAnnouncer;
@@ -99,8 +97,8 @@ final class TableBroker {
                                 DecoderLimits.DEFAULT,
                                 lanes,
                                 topics,
-                                new RouterPort(router),
-                                new ShardSessions(shards),
+                                router,
+                                shards,
                                 RouteBarrier.ALONE,
                                 List.of(shards),
                                 new Access(

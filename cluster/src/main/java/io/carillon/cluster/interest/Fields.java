@@ -1,5 +1,6 @@
 package io.carillon.cluster.interest;
 
+import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
@@ -27,6 +28,10 @@ final class Fields {
 
     private Fields() {}
 
+    static long count(FieldReader in) {
+        return in.getNumber(0, Long.MAX_VALUE);
+    }
+
     static void reign(FieldWriter out, SourceEpoch sourceEpoch) {
         switch (sourceEpoch.source()) {
             case InterestSource.OfNode of -> {
@@ -42,18 +47,17 @@ final class Fields {
         out.putNumber(sourceEpoch.epoch().term());
     }
 
-    static SourceEpoch sourceEpoch(ByteReader in) {
-        int kind = in.one();
+    static SourceEpoch sourceEpoch(FieldReader in) {
+        int kind = in.getByte();
         try {
             InterestSource source =
                     switch (kind) {
-                        case NODE -> new InterestSource.OfNode(new NodeId(in.string()));
+                        case NODE -> new InterestSource.OfNode(new NodeId(in.getText()));
                         case SHARD ->
-                                new InterestSource.OfShard(
-                                        new ShardId(Math.toIntExact(in.count())));
+                                new InterestSource.OfShard(new ShardId(Math.toIntExact(count(in))));
                         default -> throw new MalformedMessage("no owner is of kind " + kind);
                     };
-            return new SourceEpoch(source, new Epoch(in.count(), Math.toIntExact(in.count())));
+            return new SourceEpoch(source, new Epoch(count(in), Math.toIntExact(count(in))));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new MalformedMessage("not an owner: " + e.getMessage());
         }
@@ -65,8 +69,8 @@ final class Fields {
         digest(out, state.digest());
     }
 
-    static State state(ByteReader in) {
-        return new State(sourceEpoch(in), in.count(), digest(in));
+    static State state(FieldReader in) {
+        return new State(sourceEpoch(in), count(in), digest(in));
     }
 
     static void position(FieldWriter out, Position position) {
@@ -74,8 +78,8 @@ final class Fields {
         out.putNumber(position.version());
     }
 
-    static Position position(ByteReader in) {
-        return new Position(sourceEpoch(in), in.count());
+    static Position position(FieldReader in) {
+        return new Position(sourceEpoch(in), count(in));
     }
 
     static void digest(FieldWriter out, Digest digest) {
@@ -84,13 +88,13 @@ final class Fields {
         out.putLong(digest.low());
     }
 
-    static Digest digest(ByteReader in) {
-        return new Digest(in.count(), in.eight(), in.eight());
+    static Digest digest(FieldReader in) {
+        return new Digest(count(in), in.getLong(), in.getLong());
     }
 
-    static Range range(ByteReader in) {
+    static Range range(FieldReader in) {
         try {
-            return new Range(in.eight(), in.one());
+            return new Range(in.getLong(), in.getByte());
         } catch (IllegalArgumentException e) {
             throw new MalformedMessage(String.valueOf(e.getMessage()));
         }
@@ -106,9 +110,9 @@ final class Fields {
         }
     }
 
-    static Change change(ByteReader in) {
-        int kind = in.one();
-        return kind == REMOVE ? new Change.Remove(in.string()) : want(in, kind);
+    static Change change(FieldReader in) {
+        int kind = in.getByte();
+        return kind == REMOVE ? new Change.Remove(in.getText()) : want(in, kind);
     }
 
     static void wants(FieldWriter out, List<Change.Add> wants) {
@@ -116,8 +120,8 @@ final class Fields {
         wants.forEach(each -> want(out, each));
     }
 
-    static List<Change.Add> wants(ByteReader in) {
-        return list(in, CHANGE_BYTES_MIN, () -> want(in, in.one()));
+    static List<Change.Add> wants(FieldReader in) {
+        return list(in, CHANGE_BYTES_MIN, () -> want(in, in.getByte()));
     }
 
     static void want(FieldWriter out, Change.Add want) {
@@ -128,24 +132,24 @@ final class Fields {
         }
     }
 
-    static Change.Add want(ByteReader in, int kind) {
+    static Change.Add want(FieldReader in, int kind) {
         return switch (kind) {
-            case ADD -> new Change.Add(in.string(), Attributes.NONE);
-            case ADD_WITH_ATTRIBUTES -> new Change.Add(in.string(), attributes(in));
+            case ADD -> new Change.Add(in.getText(), Attributes.NONE);
+            case ADD_WITH_ATTRIBUTES -> new Change.Add(in.getText(), attributes(in));
             default -> throw new MalformedMessage("no change is of kind " + kind);
         };
     }
 
-    static Attributes attributes(ByteReader in) {
-        byte[] bytes = in.bytes();
+    static Attributes attributes(FieldReader in) {
+        byte[] bytes = in.getBytes();
         if (bytes.length > Attributes.BYTES_MAX) {
             throw new MalformedMessage(bytes.length + " bytes of attributes");
         }
         return Attributes.of(bytes);
     }
 
-    static <T> List<T> list(ByteReader in, int bytesMin, Supplier<T> item) {
-        int items = in.items(bytesMin);
+    static <T> List<T> list(FieldReader in, int bytesMin, Supplier<T> item) {
+        int items = in.getCount(bytesMin);
         List<T> list = new ArrayList<>(items);
         for (int i = 0; i < items; i++) {
             list.add(item.get());

@@ -1,5 +1,6 @@
 package io.carillon.cluster.interest;
 
+import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.cluster.interest.Message.Applied;
 import io.carillon.cluster.interest.Message.Ask;
@@ -78,12 +79,14 @@ final class MessageCodec {
      * @throws MalformedMessage if they are none
      */
     static Message decode(ByteBuffer bytes) {
-        ByteReader in = new ByteReader(bytes);
+        byte[] copy = new byte[bytes.remaining()];
+        bytes.get(copy);
+        FieldReader in = reader(copy);
         int kind = kind(in);
         Message message =
                 switch (kind) {
                     case STATES -> {
-                        boolean answerWanted = in.one() == 1;
+                        boolean answerWanted = in.getByte() == 1;
                         yield new States(
                                 Fields.list(in, Fields.REIGN_BYTES_MIN, () -> Fields.state(in)),
                                 answerWanted);
@@ -91,7 +94,7 @@ final class MessageCodec {
                     case CHANGES ->
                             new Changes(
                                     Fields.sourceEpoch(in),
-                                    in.count(),
+                                    Fields.count(in),
                                     Fields.list(
                                             in, Fields.CHANGE_BYTES_MIN, () -> Fields.change(in)));
                     case APPLIED ->
@@ -101,27 +104,28 @@ final class MessageCodec {
                     case ASK ->
                             new Ask(
                                     Fields.sourceEpoch(in),
-                                    in.count(),
+                                    Fields.count(in),
                                     Fields.range(in),
                                     Fields.digest(in));
-                    case SAME -> new Same(Fields.sourceEpoch(in), in.count(), in.count());
+                    case SAME ->
+                            new Same(Fields.sourceEpoch(in), Fields.count(in), Fields.count(in));
                     case PAGE ->
                             new Page(
                                     Fields.sourceEpoch(in),
-                                    in.count(),
-                                    in.count(),
+                                    Fields.count(in),
+                                    Fields.count(in),
                                     Fields.wants(in));
                     case SPLIT ->
                             new Split(
                                     Fields.sourceEpoch(in),
-                                    in.count(),
-                                    in.count(),
-                                    in.one(),
+                                    Fields.count(in),
+                                    Fields.count(in),
+                                    in.getByte(),
                                     Fields.list(
                                             in, Fields.DIGEST_BYTES_MIN, () -> Fields.digest(in)));
                     default -> throw new MalformedMessage("no message is of kind " + kind);
                 };
-        in.end();
+        requireEnd(in);
         return message;
     }
 
@@ -143,23 +147,35 @@ final class MessageCodec {
      * @throws MalformedMessage if they are none
      */
     static SharedPage decodeSharedPage(byte[] bytes) {
-        ByteReader in = new ByteReader(ByteBuffer.wrap(bytes));
+        FieldReader in = reader(bytes);
         int kind = kind(in);
         if (kind != SHARED_PAGE) {
             throw new MalformedMessage("no page is of kind " + kind);
         }
         SharedPage page = new SharedPage(Fields.sourceEpoch(in), Fields.wants(in));
-        in.end();
+        requireEnd(in);
         return page;
     }
 
-    private static int kind(ByteReader in) {
-        int version = in.one();
+    private static FieldReader reader(byte[] bytes) {
+        return new FieldReader(
+                bytes,
+                () -> new MalformedMessage("it ends too early, or a number is out of range"));
+    }
+
+    private static void requireEnd(FieldReader in) {
+        if (!in.atEnd()) {
+            throw new MalformedMessage(in.getRest().length + " bytes too many");
+        }
+    }
+
+    private static int kind(FieldReader in) {
+        int version = in.getByte();
         if (version != VERSION) {
             throw new MalformedMessage(
                     "version " + version + " is not known here, only " + VERSION);
         }
-        return in.one();
+        return in.getByte();
     }
 
     private static void head(FieldWriter out, int kind, SourceEpoch sourceEpoch, long number) {

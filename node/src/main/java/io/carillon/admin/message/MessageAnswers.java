@@ -10,7 +10,7 @@ import io.carillon.api.between.Subscriptions;
 import io.carillon.api.v1.ListRetainedRequest;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.api.v1.PublishResponse;
-import io.carillon.net.MessageRouter;
+import io.carillon.delivery.MessageRouter;
 import io.carillon.shard.Shards;
 import io.carillon.topic.TopicTrie;
 import java.time.InstantSource;

@@ -21,22 +21,27 @@ import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.ClusterKeys;
+import io.carillon.config.NodeKeys;
+import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
+import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
-import io.carillon.net.MessageRouter;
-import io.carillon.peers.publish.PublishDispatcher;
-import io.carillon.peers.route.Routes;
+import io.carillon.net.RouteBarrier;
+import io.carillon.node.deployment.Deployment;
+import io.carillon.node.deployment.StartException;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.DeliveryLoop;
 import io.carillon.shard.RetainedSource;
+import io.carillon.shard.RouteAnnouncer;
 import io.carillon.shard.SessionOwner;
 import io.carillon.shard.ShardRouter;
-import io.carillon.shard.ShardSize;
 import io.carillon.shard.Shards;
 import io.carillon.storage.Store;
 import io.carillon.storage.StoreView;
+import io.carillon.topic.TopicTrie;
 import io.netty.channel.ChannelHandler;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -47,7 +52,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +63,10 @@ import org.slf4j.LoggerFactory;
  * member of Hazelcast's and threads of their own. Its steps are those of the core; {@link #join}
  * finds the other nodes.
  */
-public final class ClusterNode implements AutoCloseable {
+public final class ClusterNode implements Deployment {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
     private static final long STEP_SECONDS_MAX = 30;
+    private static final long REATTACH_MILLIS = 5_000;
 
     private final ClusterSetup setup;
     private final Store store;
@@ -97,7 +102,7 @@ public final class ClusterNode implements AutoCloseable {
      * @param time goes by that of the cluster once others are met
      * @param entrance stands at the socket that other nodes dial; see {@link GrpcLinks#start}
      * @param readiness told why the node is not ready, or null when it is
-     * @throws ClusterException if an address can't be bound, with the next step
+     * @throws StartException if an address can't be bound, with the next step
      */
     public static ClusterNode open(
             CarillonConfig config,
@@ -107,9 +112,9 @@ public final class ClusterNode implements AutoCloseable {
             GuardedClock time,
             ChannelHandler entrance,
             Consumer<@Nullable String> readiness)
-            throws ClusterException {
+            throws StartException {
         refuseBackup(config, store);
-        NodeId self = new NodeId(config.node().name());
+        NodeId self = new NodeId(config.get(NodeKeys.NAME));
         SecureRandom random = new SecureRandom(); // a disk's number is drawn by it
         LateBindings ends = new LateBindings(self);
         RaftLog<ShardRecord> log =
@@ -148,102 +153,125 @@ public final class ClusterNode implements AutoCloseable {
             return new ClusterNode(setup, store, log, links, core, time, readiness);
         } catch (LinkException e) {
             log.close();
-            throw new ClusterException(String.valueOf(e.getMessage()), e);
+            throw new StartException(String.valueOf(e.getMessage()));
         }
     }
 
     /** What a node has promised to others since its backup, it would not know. */
-    private static void refuseBackup(CarillonConfig config, Store store) throws ClusterException {
+    private static void refuseBackup(CarillonConfig config, Store store) throws StartException {
         if (new StoredBootstrapRecord(store, ClusterCore.SPACE).held() == null) {
-            Backups.adopt(config.node().dataDir()); // there were no others
-        } else if (config.cluster().size() > 1 && Backups.isCopy(config.node().dataDir())) {
-            throw new ClusterException(
+            Backups.adopt(config.dataDir()); // there were no others
+        } else if (config.get(ClusterKeys.SIZE) > 1 && Backups.isCopy(config.dataDir())) {
+            throw new StartException(
                     "node.dataDir "
-                            + config.node().dataDir()
+                            + config.dataDir()
                             + " is a backup, and the other nodes have gone on since. Start with an"
                             + " empty directory: they fill it. Only if they are gone for good, run"
                             + " --recover-alone with their names first");
         }
     }
 
+    @Override
     public ReplicatedLog<ShardRecord> log() {
         return log;
     }
 
+    @Override
     public LogStats logStats() {
         return log.stats();
     }
 
-    /** Adds where this node's numbers as one of several are read. */
+    @Override
     public void count(BrokerMetrics.Builder metrics) {
         core.figures().count(metrics);
     }
 
-    /** Has all nodes know the same bans; before {@link #join}. */
-    public void share(Bans known) {
-        bans = new SharedBans(known);
-    }
-
-    /** The other nodes, as the admin API asks them. */
-    public OtherNodes admin() {
-        return core.admin();
-    }
-
-    /**
-     * Steers it, for the admin API.
-     *
-     * @param sizes how much there is in a shard that is led here; on any thread
-     */
-    public Steering steering(IntFunction<CompletableFuture<ShardSize>> sizes) {
-        return new ClusterSteering(
-                setup.config().cluster().name(), core, log, links.loop(), setup.requests(), sizes);
-    }
-
-    /** The numbers of its links and replicas. */
+    @Override
     public List<Table> tables() {
         return core.figures().tables();
     }
 
-    /** What the leader of a shard reads; on the shard's loop, once the shard is open. */
+    @Override
+    public void share(Bans known) {
+        bans = new SharedBans(known);
+    }
+
+    @Override
+    public OtherNodes others() {
+        return core.admin();
+    }
+
+    @Override
+    public Steering steering(Shards shards) {
+        return new ClusterSteering(
+                setup.config().get(ClusterKeys.NAME),
+                core,
+                log,
+                links.loop(),
+                setup.requests(),
+                shards::size);
+    }
+
+    @Override
     public StoreView view(int shard) {
         return log.view(new ShardId(shard));
     }
 
-    public Routes routes() {
+    @Override
+    public TopicTrie trie() {
+        return core.routes().trie();
+    }
+
+    @Override
+    public RouteAnnouncer routeAnnouncer() {
         return core.routes();
     }
 
-    /** Retained messages, wherever their shards are led. */
-    public RetainedSource retained(Supplier<Shards> all) {
-        return core.retained(all);
+    @Override
+    public RouteBarrier routes() {
+        return core.routes()::await;
     }
 
-    /** The lanes of the event loops; see {@link ClusterCore#once}. */
-    public List<DeliveryLoop> once(List<? extends DeliveryLoop> eventLoops) {
+    @Override
+    public RetainedSource retained(Supplier<Shards> shards) {
+        return core.retained(shards);
+    }
+
+    @Override
+    public List<DeliveryLoop> lanes(List<? extends DeliveryLoop> eventLoops) {
         return core.once(eventLoops);
     }
 
-    /** Makes the ways of publications and sessions; see {@link ClusterCore#serve}. Blocks. */
-    public PublishDispatcher serve(
-            Shards all, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher)
-            throws ClusterException {
-        return onLoop(() -> core.serve(all, eventLoops, publisher));
+    @Override
+    public ShardDelivery shardDelivery(
+            Shards shards, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher)
+            throws StartException {
+        return onLoop(() -> core.serve(shards, eventLoops, publisher));
     }
 
-    /** What shards publish goes through, to the router. */
+    @Override
     public ShardRouter shardRouter(Router router) {
         return core.shardRouter(router);
     }
 
-    /** What connections publish goes through; from {@link #shardRouter} on. */
-    public MessageRouter messages() {
+    @Override
+    public MessageRouter messages(Router router) {
         return core.messages();
     }
 
-    /** The sessions of the cluster, while this node may serve. From {@link #serve} on. */
-    public SessionOwner sessions() {
+    @Override
+    public SessionOwner sessions(Shards shards) {
         return core.sessions();
     }
+
+    @Override
+    public long reattachMillis() {
+        return REATTACH_MILLIS;
+    }
+
+    /** The cluster opens those that this node has replicas of, once it is founded. */
+    @Override
+    public void open(Shards shards) {}
 
     /**
      * Finds the other nodes, and begins to serve once a majority is there; returns before that.
@@ -251,9 +279,10 @@ public final class ClusterNode implements AutoCloseable {
      *
      * @param parting told, perhaps again and again, when clients have to go, why and how many
      * @param missed told when transient subscribers may have missed messages
-     * @throws ClusterException if the others refuse this node, or an address can't be bound
+     * @throws StartException if the others refuse this node, or an address can't be bound
      */
-    public void join(ObjIntConsumer<String> parting, Runnable missed) throws ClusterException {
+    @Override
+    public void join(ObjIntConsumer<String> parting, Runnable missed) throws StartException {
         RemovedNodeCheck.check(
                 setup.requests(),
                 new StoredBootstrapRecord(store, ClusterCore.SPACE).held(),
@@ -267,7 +296,7 @@ public final class ClusterNode implements AutoCloseable {
                             links.loop(),
                             InstantSource.system());
         } catch (JoinFailed e) {
-            throw new ClusterException(String.valueOf(e.getMessage()), e);
+            throw new StartException(String.valueOf(e.getMessage()));
         }
         member = joining;
         ClusterTime shared =
@@ -301,17 +330,18 @@ public final class ClusterNode implements AutoCloseable {
                 });
     }
 
-    /** Completes once this node serves for the first time, or fails with the reason why not. */
-    public CompletableFuture<Void> joined() {
+    @Override
+    public CompletableFuture<Void> serving() {
         return core.joined();
     }
 
-    /** Completes if this node can't be of the cluster any more, with the reason. */
-    public CompletableFuture<String> expelled() {
+    @Override
+    public CompletableFuture<String> over() {
         return core.expelled();
     }
 
     /** Hands on what this node leads; see {@link ClusterCore#drain}. Blocks, at most 30 s. */
+    @Override
     public void drain() {
         try {
             DrainReport done =
@@ -356,15 +386,15 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** Does it on the cluster loop, and waits for it. */
-    private <T> T onLoop(Supplier<T> task) throws ClusterException {
+    private <T> T onLoop(Supplier<T> task) throws StartException {
         try {
             return CompletableFuture.supplyAsync(task, links.loop())
                     .get(STEP_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClusterException("interrupted while the node joined its cluster", e);
+            throw new StartException("interrupted while the node joined its cluster");
         } catch (ExecutionException | TimeoutException e) {
-            throw new ClusterException("the node can't join its cluster: " + e.getCause(), e);
+            throw new StartException("the node can't join its cluster: " + e.getCause());
         }
     }
 }

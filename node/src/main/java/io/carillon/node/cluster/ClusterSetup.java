@@ -16,12 +16,14 @@ import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.RaftSettings;
 import io.carillon.config.BindAddress;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.ClusterConfig;
-import io.carillon.config.CommonKeys;
+import io.carillon.config.ClusterKeys;
 import io.carillon.config.DiscoveryConfig;
 import io.carillon.config.MemoryBudget;
+import io.carillon.config.MqttKeys;
+import io.carillon.config.NodeKeys;
 import io.carillon.config.Version;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -41,12 +43,13 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
     private static final long WAITING_BYTES_MAX = 64L << 20;
 
     NodeId self() {
-        return new NodeId(config.node().name());
+        return new NodeId(config.get(NodeKeys.NAME));
     }
 
     /** Who this node is to its peers. */
     LinkIdentity identity() {
-        return new LinkIdentity(self(), cluster().name(), cluster().shards(), incarnation);
+        return new LinkIdentity(
+                self(), config.get(ClusterKeys.NAME), config.get(ClusterKeys.SHARDS), incarnation);
     }
 
     /**
@@ -56,7 +59,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
     LinkSettings links() {
         LinkSettings usual = LinkSettings.DEFAULTS;
         MemoryBudget memory = config.memory();
-        int packetBytesMax = config.mqtt().packet().packetBytesMax() + MESSAGE_BYTES_AROUND_PACKET;
+        int packetBytesMax = config.get(MqttKeys.MAX_PACKET_SIZE) + MESSAGE_BYTES_AROUND_PACKET;
         return new LinkSettings(
                 Math.max(memory.waitingBytesMax(usual.keptBytesMax()), 4L * packetBytesMax),
                 memory.scaled(usual.congestedBytes()),
@@ -71,8 +74,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
     }
 
     Optional<LinkTls> tls() {
-        return cluster()
-                .tls()
+        return config.clusterTls()
                 .map(
                         tls ->
                                 new LinkTls(
@@ -89,26 +91,25 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
      */
     MemberSettings member(int peerPort) {
         BindAddress peer =
-                cluster()
-                        .addresses()
+                config.addresses()
                         .peerPublicAddress()
-                        .orElse(new BindAddress(cluster().addresses().peerBind().host(), peerPort));
+                        .orElse(new BindAddress(config.addresses().peerBind().host(), peerPort));
         MemberCard card =
                 new MemberCard(
                         self(),
                         incarnation,
                         hostPort(peer),
                         Release.parse(Version.TEXT),
-                        cluster().shards(),
-                        cluster().size(),
+                        config.get(ClusterKeys.SHARDS),
+                        config.get(ClusterKeys.SIZE),
                         zone(),
-                        CommonKeys.of(config));
+                        config.clusterWide());
         return new MemberSettings(
-                cluster().name(),
+                config.get(ClusterKeys.NAME),
                 card,
-                hostPort(cluster().addresses().bind()),
-                cluster().addresses().publicAddress().map(ClusterSetup::hostPort).orElse(null),
-                discovery(cluster().discovery()));
+                hostPort(config.addresses().bind()),
+                config.addresses().publicAddress().map(ClusterSetup::hostPort).orElse(null),
+                discovery(config.discovery()));
     }
 
     CoreSettings core() {
@@ -119,29 +120,31 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 LiveIncarnations.source(incarnation),
                 founding(),
                 drain(),
-                config.mqtt().connect().connectTimeoutMillis(),
-                cluster().minorityGraceMillis(),
-                config.node().shutdownDelayMillis(),
+                config.get(MqttKeys.CONNECT_TIMEOUT),
+                config.get(ClusterKeys.MINORITY_GRACE),
+                config.get(NodeKeys.SHUTDOWN_DELAY),
                 config.memory().scaled(CONGESTED_BYTES),
                 config.memory().waitingBytesMax(WAITING_BYTES_MAX));
     }
 
     BootstrapRules founding() {
         return new BootstrapRules(
-                cluster().name(),
-                cluster().size(),
-                cluster().shards(),
-                cluster().replicas(),
-                cluster().founders().stream().map(NodeId::new).collect(Collectors.toSet()));
+                config.get(ClusterKeys.NAME),
+                config.get(ClusterKeys.SIZE),
+                config.get(ClusterKeys.SHARDS),
+                config.get(ClusterKeys.REPLICAS),
+                config.find(ClusterKeys.FOUNDERS).orElse(List.of()).stream()
+                        .map(NodeId::new)
+                        .collect(Collectors.toSet()));
     }
 
     InetSocketAddress peerBind() {
-        return cluster().addresses().peerBind().toSocketAddress();
+        return config.addresses().peerBind().toSocketAddress();
     }
 
     /** What the operator asks for at this node. */
     Requests requests() {
-        return new Requests(config.node().dataDir());
+        return new Requests(config.dataDir());
     }
 
     static RaftSettings raft(CarillonConfig config, SyncPolicy sync) {
@@ -162,25 +165,22 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                         retention.bytesMax(),
                         retention.ageMillisMax(),
                         retention.partBytes(),
-                        config.cluster().fillBytesPerSecond()),
+                        config.get(ClusterKeys.FILL_BYTES_PER_SECOND)),
                 new RaftSettings.Comparison(
-                        config.cluster().compareMillis(), usual.comparison().bytesPerSecond()));
+                        config.get(ClusterKeys.COMPARE_EVERY),
+                        usual.comparison().bytesPerSecond()));
     }
 
     DrainSettings drain() {
         return new DrainSettings(
-                cluster().drainTimeoutMillis(),
+                config.get(ClusterKeys.DRAIN_TIMEOUT),
                 DrainSettings.DEFAULT.parallelMax(),
                 DrainSettings.DEFAULT.retryMillis());
     }
 
     /** What may fail together with this node; empty if nothing is known. */
     private String zone() {
-        return cluster().zone().orElse("");
-    }
-
-    private ClusterConfig cluster() {
-        return config.cluster();
+        return config.find(ClusterKeys.ZONE).orElse("");
     }
 
     private static Discovery discovery(DiscoveryConfig config) {

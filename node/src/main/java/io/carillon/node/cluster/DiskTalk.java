@@ -55,12 +55,13 @@ final class DiskTalk {
 
     private void look() {
         loop.schedule(LOOK_MILLIS, this::look);
-        boolean isFull = !shards.hasDiskRoom();
+        boolean isFull = !shards.diskSpace().hasRoom();
         if (isFull != saidFull) {
             saidFull = isFull;
             sender.tellAll(Delivery.KEPT, PeerMessageType.DISK, isFull ? FULL : HAS_ROOM);
         }
-        shards.stopGrowth(heldBy(full, leaders.all()), full.stream().map(NodeId::name).toList());
+        shards.diskSpace()
+                .stopGrowth(heldBy(full, leaders.all()), full.stream().map(NodeId::name).toList());
     }
 
     private void up(NodeId node) {

@@ -3,13 +3,13 @@ package io.carillon.node.cluster;
 import static io.carillon.mqtt.packet.ReasonCode.USE_ANOTHER_SERVER;
 
 import io.carillon.cluster.lease.Lease;
+import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.net.MessageRouter;
 import io.carillon.shard.Publication;
 import io.carillon.shard.Receipt;
 import io.carillon.shard.ShardRouter;

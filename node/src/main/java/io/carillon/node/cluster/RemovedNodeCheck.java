@@ -5,6 +5,7 @@ import io.carillon.cluster.Voter;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.BootstrapStatus;
 import io.carillon.cluster.replication.raft.RaftLog;
+import io.carillon.node.deployment.StartException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +20,10 @@ final class RemovedNodeCheck {
      * Before the node meets others.
      *
      * @param held what is on its disk of the cluster's founding
-     * @throws ClusterException if it is asked to leave and has nothing left to give up
+     * @throws StartException if it is asked to leave and has nothing left to give up
      */
     static void check(Requests requests, @Nullable BootstrapStatus held, Voter self, RaftLog<?> log)
-            throws ClusterException {
+            throws StartException {
         BootstrapRecord bootstrapRecord =
                 held == null || !held.founded() ? null : held.bootstrapRecord();
         if (bootstrapRecord == null || !requests.asksToLeave()) {
@@ -32,7 +33,7 @@ final class RemovedNodeCheck {
                 IntStream.range(0, bootstrapRecord.shards())
                         .anyMatch(i -> holds(new ShardId(i), bootstrapRecord, self, log));
         if (!holdsAny) {
-            throw new ClusterException(
+            throw new StartException(
                     "this node has left its cluster for good and holds none of its shards; if it"
                             + " is to take part again, remove "
                             + requests.leaveFile());

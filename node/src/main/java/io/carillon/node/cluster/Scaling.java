@@ -22,7 +22,7 @@ import io.carillon.cluster.ownership.intent.ScalingRequest;
 import io.carillon.cluster.ownership.intent.ScalingState;
 import io.carillon.cluster.replication.raft.GroupConfiguration;
 import io.carillon.cluster.replication.raft.RaftLog;
-import io.carillon.config.CommonKeys;
+import io.carillon.config.ClusterKeys;
 import io.carillon.loop.Loop;
 import java.util.Collection;
 import java.util.HashSet;
@@ -176,8 +176,8 @@ final class Scaling {
      */
     private int replicas() {
         CommonSettings settings = around.members().settings();
-        int most = settings.largest(CommonKeys.REPLICAS, replicas);
-        return settings.isToldByAll(CommonKeys.REPLICAS)
+        int most = settings.largest(ClusterKeys.REPLICAS.path(), replicas);
+        return settings.isToldByAll(ClusterKeys.REPLICAS.path())
                 ? most
                 : around.leaders().all().stream()
                         .mapToInt(shard -> shard.voters().size())

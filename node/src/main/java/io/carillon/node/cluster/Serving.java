@@ -1,14 +1,12 @@
 package io.carillon.node.cluster;
 
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.session.ClusterSessions;
-import io.carillon.session.SubscribeCommand;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.SessionOwner;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,24 +49,8 @@ final class Serving implements SessionOwner {
     }
 
     @Override
-    public void detach(
-            String clientId, long attachment, boolean dropWill, long sessionExpirySeconds) {
-        sessions.detach(clientId, attachment, dropWill, sessionExpirySeconds);
-    }
-
-    @Override
-    public void subscribe(String clientId, long attachment, SubscribeCommand command) {
-        sessions.subscribe(clientId, attachment, command);
-    }
-
-    @Override
-    public void packets(String clientId, long attachment, List<Packet> packets) {
-        sessions.packets(clientId, attachment, packets);
-    }
-
-    @Override
-    public void drained(String clientId, long attachment) {
-        sessions.drained(clientId, attachment);
+    public void execute(String clientId, long attachment, SessionCommand command) {
+        sessions.execute(clientId, attachment, command);
     }
 
     @Override

@@ -3,16 +3,14 @@ package io.carillon.peers.session;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
-import io.carillon.mqtt.packet.Packet;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.ShardLeaders;
-import io.carillon.session.SubscribeCommand;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.SessionOwner;
 import io.carillon.shard.Shards;
 import java.util.Collection;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,33 +139,8 @@ public final class ClusterSessions implements SessionOwner {
 
     @Override
     @AnyThread
-    public void detach(
-            String clientId, long attachment, boolean dropWill, long sessionExpirySeconds) {
-        loop.execute(
-                () ->
-                        localClients.detach(
-                                clientId,
-                                attachment,
-                                new Connection.Ending(dropWill, sessionExpirySeconds)));
-    }
-
-    @Override
-    @AnyThread
-    public void subscribe(String clientId, long attachment, SubscribeCommand command) {
-        loop.execute(
-                () -> localClients.tell(clientId, attachment, link -> link.subscribe(command)));
-    }
-
-    @Override
-    @AnyThread
-    public void packets(String clientId, long attachment, List<Packet> packets) {
-        loop.execute(() -> localClients.tell(clientId, attachment, link -> link.packets(packets)));
-    }
-
-    @Override
-    @AnyThread
-    public void drained(String clientId, long attachment) {
-        loop.execute(() -> localClients.drained(clientId, attachment));
+    public void execute(String clientId, long attachment, SessionCommand command) {
+        loop.execute(() -> localClients.execute(clientId, attachment, command));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.carillon.peers.session;
 
 import io.carillon.loop.Loop;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
 import io.carillon.shard.ClientChannel;
@@ -11,9 +12,6 @@ import org.jspecify.annotations.Nullable;
  * leader may have to hear of it. On the cluster loop.
  */
 final class Connection {
-    /** How a connection ended. */
-    record Ending(boolean dropWill, long sessionExpirySeconds) {}
-
     /** Without its will once the client is in: the shard has that. Read by any thread. */
     private volatile AttachRequest request;
 
@@ -31,7 +29,7 @@ final class Connection {
     long formerNumber;
 
     /** Set once the connection has ended, and the leader does not know it yet. */
-    @Nullable Ending ending;
+    SessionCommand.@Nullable Detach ending;
 
     /** Whether the leader was told that the client takes no more. */
     boolean toldCongested;

@@ -1,10 +1,8 @@
 package io.carillon.peers.session;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.mqtt.packet.Packet;
-import io.carillon.session.SubscribeCommand;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.Attached;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,15 +18,11 @@ sealed interface LeaderLink permits LocalLeaderLink, RemoteLeaderLink {
     /** Announces a connection that was let in before; false if that is not taken. */
     boolean reattach();
 
-    boolean subscribe(SubscribeCommand command);
-
-    boolean packets(List<Packet> packets);
-
-    /** The client takes no more for now, or takes packets again. */
-    boolean flow(boolean congested);
-
-    /** The connection has ended; the leader answers once that is durable. */
-    boolean detach(boolean dropWill, long sessionExpirySeconds);
+    /**
+     * Passes a command on; false if it is not taken. The leader answers a detach once it is
+     * durable.
+     */
+    boolean send(SessionCommand command);
 
     /**
      * Nothing comes through any more once this returns.

@@ -4,12 +4,12 @@ import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
 import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.Attached;
 import io.carillon.shard.Shards;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,9 +94,9 @@ final class LeaderLinks {
         if (!here) {
             tellOfChange(connection);
         }
-        Connection.Ending ending = connection.ending;
+        SessionCommand.Detach ending = connection.ending;
         if (ending != null) {
-            end(connection, link, ending);
+            send(connection, ending);
         } else if (connection.isDurable()) {
             connection.toldCongested = false;
             if (connection.channel().congested()) {
@@ -114,9 +114,9 @@ final class LeaderLinks {
     }
 
     /** Tells the leader, if there is one; what is not taken costs the tie. */
-    void tell(Connection connection, Predicate<LeaderLink> command) {
+    void send(Connection connection, SessionCommand command) {
         LeaderLink link = connection.link;
-        if (link != null && !command.test(link)) {
+        if (link != null && !link.send(command)) {
             lose(connection);
         }
     }
@@ -127,22 +127,15 @@ final class LeaderLinks {
         boolean local = link instanceof LocalLeaderLink;
         if (link != null && (local || connection.toldCongested != congested)) {
             connection.toldCongested = congested;
-            tell(connection, each -> each.flow(congested));
+            send(connection, new SessionCommand.Flow(congested));
         }
     }
 
     /** The connection has ended; the next leader is told, too, if this one does not answer. */
-    void end(Connection connection, Connection.Ending ending) {
-        connection.ending = ending;
-        LeaderLink link = connection.link;
-        if (link != null) {
-            end(connection, link, ending);
-        }
-    }
-
-    private void end(Connection connection, LeaderLink link, Connection.Ending ending) {
-        if (!link.detach(ending.dropWill(), ending.sessionExpirySeconds())) {
-            lose(connection);
+    void end(Connection connection, SessionCommand.Detach ending) {
+        if (connection.ending == null) {
+            connection.ending = ending;
+            send(connection, ending);
         }
     }
 

@@ -7,15 +7,19 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.SessionMessage.Close;
-import io.carillon.peers.SessionMessage.Detach;
+import io.carillon.peers.SessionMessage.Command;
 import io.carillon.peers.SessionMessage.Detached;
 import io.carillon.peers.SessionMessage.Refused;
 import io.carillon.peers.SessionMessage.ToClient;
 import io.carillon.peers.ShardLeaders;
+import io.carillon.session.SessionCommand;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.session.SessionCommand.Flow;
+import io.carillon.session.SessionCommand.Packets;
+import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
 import io.carillon.shard.Shards;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,27 +76,20 @@ final class LocalClients implements LocalLeaderLink.Listener {
         }
     }
 
-    void detach(String clientId, long attachment, Connection.Ending ending) {
+    void execute(String clientId, long attachment, SessionCommand command) {
         Connection connection = find(clientId, attachment);
-        if (connection == null || connection.ending != null) {
+        if (connection == null) {
             return;
         }
-        links.end(connection, ending);
-    }
-
-    /** Tells the leader; what an earlier one was told for the connection tells again by itself. */
-    void tell(String clientId, long attachment, Predicate<LeaderLink> command) {
-        Connection connection = find(clientId, attachment);
-        if (connection == null || connection.changesUnanswered > 0) {
-            return;
-        }
-        links.tell(connection, command);
-    }
-
-    void drained(String clientId, long attachment) {
-        Connection connection = find(clientId, attachment);
-        if (connection != null) {
-            links.flow(connection, false);
+        switch (command) {
+            case Detach end -> links.end(connection, end);
+            case Flow(boolean congested) -> links.flow(connection, congested);
+            case SubscribeCommand _, Packets _ -> {
+                // What an earlier leader was sent, the connection sends again by itself.
+                if (connection.changesUnanswered == 0) {
+                    links.send(connection, command);
+                }
+            }
         }
     }
 
@@ -143,12 +140,12 @@ final class LocalClients implements LocalLeaderLink.Listener {
                             var present,
                             var durable) -> {
                 Attached attached = new Attached(attachment, present, durable);
-                peers.tell(from, new Detach(number, true, attached.unheardExpiry()));
+                peers.tell(from, new Command(number, new Detach(true, attached.unheardExpiry())));
             }
             case Close close -> {
                 // Or it says itself how it ended, once it knows whom to tell.
                 if (!connections.wasTied(close.connection())) {
-                    peers.tell(from, new Detach(close.connection(), false, -1));
+                    peers.tell(from, new Command(close.connection(), new Detach(false, -1)));
                 }
             }
             case Refused _, ToClient _, Detached _ -> {}

@@ -4,11 +4,12 @@ import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.session.SubscribeCommand;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
 import io.carillon.shard.ClientChannel;
 import io.carillon.shard.ReattachRequest;
+import io.carillon.shard.Receipt;
 import io.carillon.shard.Shards;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -80,41 +81,21 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
     }
 
     @Override
-    public boolean subscribe(SubscribeCommand command) {
-        shards.subscribe(clientId(), connection.attachment(), command);
-        return true;
-    }
-
-    @Override
-    public boolean packets(List<Packet> packets) {
-        shards.packets(clientId(), connection.attachment(), packets);
-        return true;
-    }
-
-    /** The shard asks the connection itself whether it is congested. */
-    @Override
-    public boolean flow(boolean congested) {
-        if (!congested) {
-            shards.drained(clientId(), connection.attachment());
+    public boolean send(SessionCommand command) {
+        // The shard asks the connection itself whether it is congested.
+        if (!(command instanceof SessionCommand.Flow(boolean congested) && congested)) {
+            Receipt receipt = command instanceof SessionCommand.Detach ? this::detached : null;
+            shards.execute(clientId(), connection.attachment(), command, receipt);
         }
         return true;
     }
 
-    @Override
-    public boolean detach(boolean dropWill, long sessionExpirySeconds) {
-        shards.detach(
-                clientId(),
-                connection.attachment(),
-                dropWill,
-                sessionExpirySeconds,
-                outcome -> {
-                    if (outcome == ReasonCode.USE_ANOTHER_SERVER) {
-                        listener.refused(this, outcome, "the shard is led elsewhere");
-                    } else {
-                        listener.detached(this);
-                    }
-                });
-        return true;
+    private void detached(ReasonCode outcome) {
+        if (outcome == ReasonCode.USE_ANOTHER_SERVER) {
+            listener.refused(this, outcome, "the shard is led elsewhere");
+        } else {
+            listener.detached(this);
+        }
     }
 
     @Override
@@ -129,7 +110,10 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
     @AnyThread
     public synchronized void attached(Attached attached) {
         if (ended) {
-            shards.detach(clientId(), attached.attachment(), true, attached.unheardExpiry());
+            shards.execute(
+                    clientId(),
+                    attached.attachment(),
+                    new SessionCommand.Detach(true, attached.unheardExpiry()));
             return;
         }
         answer = attached;

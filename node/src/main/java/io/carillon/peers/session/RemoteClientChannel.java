@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.SessionMessage;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.Attached;
 import io.carillon.shard.ClientChannel;
 import io.carillon.shard.Shards;
@@ -98,7 +99,7 @@ final class RemoteClientChannel implements ClientChannel {
                     remoteClients.tell(this, new SessionMessage.ToClient(number, packets));
                     long left = underWay.addAndGet(-bytes);
                     if (left <= BYTES_MAX && left + bytes > BYTES_MAX) {
-                        shards.drained(clientId, attachment);
+                        shards.execute(clientId, attachment, SessionCommand.WRITABLE);
                     }
                 });
     }
@@ -120,7 +121,7 @@ final class RemoteClientChannel implements ClientChannel {
     void congested(boolean value) {
         congested = value;
         if (!value) {
-            shards.drained(clientId, attachment);
+            shards.execute(clientId, attachment, SessionCommand.WRITABLE);
         }
     }
 

@@ -6,13 +6,15 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.SessionMessage.Attach;
-import io.carillon.peers.SessionMessage.Detach;
+import io.carillon.peers.SessionMessage.Command;
 import io.carillon.peers.SessionMessage.Detached;
-import io.carillon.peers.SessionMessage.Flow;
 import io.carillon.peers.SessionMessage.Reattach;
 import io.carillon.peers.SessionMessage.Refused;
-import io.carillon.peers.SessionMessage.ToSession;
-import io.carillon.peers.SessionMessage.ToSubscribe;
+import io.carillon.session.SessionCommand;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.session.SessionCommand.Flow;
+import io.carillon.session.SessionCommand.Packets;
+import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.ReattachRequest;
 import io.carillon.shard.Shards;
@@ -50,39 +52,30 @@ final class RemoteClients {
 
     // What the node of a connection says.
 
-    void received(NodeId from, SessionMessage.ToLeader command) {
-        switch (command) {
+    void received(NodeId from, SessionMessage.ToLeader message) {
+        switch (message) {
             case Attach attach -> attach(from, attach);
             case Reattach reattach -> reattach(from, reattach);
-            case Detach(long number, boolean dropWill, long expiry) -> {
+            case Command(long number, SessionCommand command) -> {
                 RemoteClientChannel guest = known(from, number);
                 if (guest != null) {
-                    shards.detach(
+                    execute(guest, command);
+                }
+            }
+        }
+    }
+
+    private void execute(RemoteClientChannel guest, SessionCommand command) {
+        switch (command) {
+            case Flow(boolean congested) -> guest.congested(congested);
+            case Detach _ ->
+                    shards.execute(
                             guest.clientId(),
                             guest.attachment,
-                            dropWill,
-                            expiry,
+                            command,
                             outcome -> loop.execute(() -> detached(guest, outcome)));
-                }
-            }
-            case ToSubscribe(long number, var subscribe) -> {
-                RemoteClientChannel guest = known(from, number);
-                if (guest != null) {
-                    shards.subscribe(guest.clientId(), guest.attachment, subscribe);
-                }
-            }
-            case ToSession(long number, var packets) -> {
-                RemoteClientChannel guest = known(from, number);
-                if (guest != null) {
-                    shards.packets(guest.clientId(), guest.attachment, packets);
-                }
-            }
-            case Flow(long number, boolean congested) -> {
-                RemoteClientChannel guest = known(from, number);
-                if (guest != null) {
-                    guest.congested(congested);
-                }
-            }
+            case SubscribeCommand _, Packets _ ->
+                    shards.execute(guest.clientId(), guest.attachment, command);
         }
     }
 
@@ -158,7 +151,7 @@ final class RemoteClients {
         byNode.getOrDefault(node, Map.of()).values().forEach(each -> back.add(Seat.of(each)));
         for (RemoteClientChannel guest : lost) {
             if (guest.attachment != 0 && !back.contains(Seat.of(guest))) {
-                shards.detach(guest.clientId(), guest.attachment, false, -1);
+                shards.execute(guest.clientId(), guest.attachment, new Detach(false, -1));
             }
         }
     }
@@ -176,7 +169,7 @@ final class RemoteClients {
         guest.attachment = attachment;
         if (guest.gone) {
             // The client never heard of it: its will is not published.
-            shards.detach(guest.clientId(), attachment, true, -1);
+            shards.execute(guest.clientId(), attachment, new Detach(true, -1));
         } else {
             tell(guest, new SessionMessage.Attached(guest.number(), attachment, present, durable));
         }

@@ -1,13 +1,11 @@
 package io.carillon.peers.session;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.mqtt.packet.Packet;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
-import io.carillon.session.SubscribeCommand;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A tie to another node, under a number of its own. */
@@ -63,23 +61,8 @@ final class RemoteLeaderLink implements LeaderLink {
     }
 
     @Override
-    public boolean subscribe(SubscribeCommand command) {
-        return tell(new SessionMessage.ToSubscribe(number, command));
-    }
-
-    @Override
-    public boolean packets(List<Packet> packets) {
-        return tell(new SessionMessage.ToSession(number, packets));
-    }
-
-    @Override
-    public boolean flow(boolean congested) {
-        return tell(new SessionMessage.Flow(number, congested));
-    }
-
-    @Override
-    public boolean detach(boolean dropWill, long sessionExpirySeconds) {
-        return tell(new SessionMessage.Detach(number, dropWill, sessionExpirySeconds));
+    public boolean send(SessionCommand command) {
+        return tell(new SessionMessage.Command(number, command));
     }
 
     /** Answers are taken from the current tie only: there is nothing to end. */

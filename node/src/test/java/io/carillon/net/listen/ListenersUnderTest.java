@@ -4,7 +4,7 @@ import io.carillon.address.AddressGroups;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
-import io.carillon.config.MqttConfig;
+import io.carillon.config.MqttKeys;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -77,7 +77,7 @@ final class ListenersUnderTest implements AutoCloseable {
             this.listeners =
                     Listeners.open(
                             config.listeners().values(),
-                            limits(config.mqtt()),
+                            limits(config),
                             loops,
                             (_, _) -> new Echo(certificates),
                             (_, _) -> new DatagramEcho(),
@@ -98,15 +98,15 @@ final class ListenersUnderTest implements AutoCloseable {
         return new ListenersUnderTest(IoLoops.nio(2), List.of(settings));
     }
 
-    private static ListenLimits limits(MqttConfig mqtt) {
+    private static ListenLimits limits(CarillonConfig config) {
         return new ListenLimits(
-                mqtt.connect().connectionsMax(),
-                mqtt.throttle().connectionsPerAddressMax(),
-                mqtt.throttle().connectionsPerSecondMax(),
-                mqtt.throttle().connectionsBurst(),
-                new AddressGroups(mqtt.throttle().ipv6PrefixLength()),
-                mqtt.connect().connectTimeoutMillis(),
-                mqtt.connect().connectionsMax(),
+                config.get(MqttKeys.MAX_CONNECTIONS),
+                config.get(MqttKeys.MAX_CONNECTIONS_PER_ADDRESS),
+                config.get(MqttKeys.CONNECTION_RATE_PER_ADDRESS),
+                config.get(MqttKeys.CONNECTION_RATE_BURST),
+                new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
+                config.get(MqttKeys.CONNECT_TIMEOUT),
+                config.get(MqttKeys.MAX_CONNECTIONS),
                 DATAGRAM_BYTES_MAX);
     }
 

@@ -15,6 +15,9 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Principal;
 import io.carillon.session.FailoverReplay;
+import io.carillon.session.SessionCommand;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.AttachRequest;
 import io.carillon.shard.Attached;
@@ -174,7 +177,8 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
                     gone = true;
                     Attached is = attached;
                     if (is != null) {
-                        node.sessions.detach(id, is.attachment(), dropWill, sessionExpirySeconds);
+                        node.sessions.execute(
+                                id, is.attachment(), new Detach(dropWill, sessionExpirySeconds));
                     }
                 });
     }
@@ -183,7 +187,8 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
         congested = value;
         Attached is = attached;
         if (!value && is != null) {
-            node.io.execute(() -> node.sessions.drained(id, is.attachment()));
+            node.io.execute(
+                    () -> node.sessions.execute(id, is.attachment(), SessionCommand.WRITABLE));
         }
     }
 
@@ -197,12 +202,12 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
     @Override
     public void subscribe(SubscribeCommand command) {
         flush();
-        node.sessions.subscribe(id, attachment(), command);
+        node.sessions.execute(id, attachment(), command);
     }
 
     private void flush() {
         if (!batch.isEmpty()) {
-            node.sessions.packets(id, attachment(), List.copyOf(batch));
+            node.sessions.execute(id, attachment(), new Packets(List.copyOf(batch)));
             batch.clear();
         }
     }
@@ -223,7 +228,7 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
                     assertNull(refused, "attached though refused");
                     attached = answer;
                     if (gone) {
-                        node.sessions.detach(id, answer.attachment(), true, -1);
+                        node.sessions.execute(id, answer.attachment(), new Detach(true, -1));
                     } else if (answer.durable()) {
                         int window = Math.min(receiveMaximum, TestNode.INFLIGHT_MAX);
                         replay = new FailoverReplay(this, !answer.sessionPresent(), window);

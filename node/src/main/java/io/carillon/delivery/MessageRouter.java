@@ -1,4 +1,4 @@
-package io.carillon.net;
+package io.carillon.delivery;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;

@@ -1,15 +1,15 @@
-package io.carillon.node;
+package io.carillon.node.deployment;
 
 import io.carillon.admin.OtherNodes;
 import io.carillon.admin.Steering;
 import io.carillon.ban.Bans;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
+import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
-import io.carillon.net.MessageRouter;
 import io.carillon.net.RouteBarrier;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.DeliveryLoop;
@@ -26,8 +26,8 @@ import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a node stands on: itself alone, or the cluster that it is part of. */
-sealed interface Deployment extends AutoCloseable permits Standalone, Clustered {
+/** The parts of a node that differ between a standalone node and one of a cluster. */
+public interface Deployment extends AutoCloseable {
     /** Makes records durable; started. */
     ReplicatedLog<ShardRecord> log();
 

@@ -1,4 +1,4 @@
-package io.carillon.node;
+package io.carillon.node.deployment;
 
 /**
  * A node that cannot start, for a reason that its operator can mend. The message is one sentence or

@@ -1,0 +1,32 @@
+package io.carillon.session;
+
+import io.carillon.mqtt.packet.Packet;
+import java.util.List;
+
+/**
+ * A request of an attached connection to its session's shard. It travels as it is, whether this
+ * node leads the shard or another one.
+ */
+public sealed interface SessionCommand
+        permits SubscribeCommand,
+                SessionCommand.Packets,
+                SessionCommand.Flow,
+                SessionCommand.Detach {
+
+    /** The client takes packets again. */
+    Flow WRITABLE = new Flow(false);
+
+    /** UNSUBSCRIBE, acknowledgements and QoS 2 PUBLISHes of a durable session, in their order. */
+    record Packets(List<Packet> packets) implements SessionCommand {}
+
+    /** The client takes no more packets for now, or takes them again. */
+    record Flow(boolean congested) implements SessionCommand {}
+
+    /**
+     * The connection has ended; the last command of each attachment.
+     *
+     * @param dropWill true after a normal DISCONNECT
+     * @param sessionExpirySeconds what DISCONNECT set, or -1 to keep what CONNECT said
+     */
+    record Detach(boolean dropWill, long sessionExpirySeconds) implements SessionCommand {}
+}
