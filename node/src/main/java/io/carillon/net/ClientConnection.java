@@ -28,6 +28,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +50,7 @@ final class ClientConnection implements Watcher.Party {
     private final ListenerInfo listener;
     private final EventLoopDelivery lane;
     private final ChannelHandlerContext context;
-    private final OpenConnections open;
+    private final CloseListener closeListener;
     private final PacketDecoder decoder;
     private final Input input;
     private final Outbound out;
@@ -70,27 +71,29 @@ final class ClientConnection implements Watcher.Party {
     /** 1 once somebody told it to close. */
     private volatile int toldToClose;
 
+    /** Hears once that a connection is closed. */
+    interface CloseListener {
+        /** The ending is null if the client never said who it is. */
+        void closed(ClientConnection connection, DisconnectHistory.@Nullable Ending ending);
+    }
+
     ClientConnection(
             Broker broker,
             ListenerInfo listener,
             EventLoopDelivery lane,
             ChannelHandlerContext context,
-            OpenConnections open) {
+            Function<ClientConnection, Stage> firstStage,
+            CloseListener closeListener) {
         this.broker = broker;
         this.listener = listener;
         this.lane = lane;
         this.context = context;
-        this.open = open;
+        this.closeListener = closeListener;
         this.decoder = new PacketDecoder(broker.decoderLimits(), broker.clock(), Side.SERVER);
         this.input = new Input(decoder);
         this.out = new Outbound(context, lane, broker);
         this.gate = new ReadGate(context.channel(), this::resume);
-        this.stage = new ConnectFlow(this, broker);
-    }
-
-    void opened() {
-        open.add(this);
-        lane.counts().increment(NetCount.CONNECTIONS_OPENED);
+        this.stage = firstStage.apply(this);
     }
 
     EventLoopDelivery lane() {
@@ -160,10 +163,6 @@ final class ClientConnection implements Watcher.Party {
 
     ListenerInfo listener() {
         return listener;
-    }
-
-    OpenConnections open() {
-        return open;
     }
 
     /** What the client publishes; a few of these messages are timed from now on. */
@@ -334,31 +333,27 @@ final class ClientConnection implements Watcher.Party {
     // What the shard says.
 
     void attached(Attached attached) {
-        if (stage instanceof ConnectFlow flow) {
-            flow.attached(attached);
-        }
+        stage.attached(attached);
     }
 
     void refused(ReasonCode reason, String cause) {
         if (!closed) {
             close(reason, cause);
-            if (reason == ReasonCode.NOT_AUTHORIZED && stage instanceof ConnectFlow flow) {
-                flow.isAnothersSession();
-            }
+            stage.refused(reason);
         }
     }
 
     /** Packets of the durable session. */
     void fromSession(List<Packet> packets) {
-        if (!closed && stage instanceof ConnectedStage connectedStage) {
-            connectedStage.fromSession(packets);
+        if (!closed) {
+            stage.fromSession(packets);
         }
     }
 
     /** The durable session has another leader. */
     void leaderChanged() {
-        if (!closed && stage instanceof ConnectedStage connectedStage) {
-            connectedStage.leaderChanged();
+        if (!closed) {
+            stage.leaderChanged();
         }
     }
 
@@ -465,11 +460,7 @@ final class ClientConnection implements Watcher.Party {
 
     private void end(ReasonCode reason, String cause) {
         closed = true;
-        open.remove(this);
-        DisconnectHistory.Ending ending = stage.ending(reason, cause, broker.clock().millis());
-        if (ending != null) {
-            open.disconnectHistory().add(ending);
-        }
+        closeListener.closed(this, stage.ending(reason, cause, broker.clock().millis()));
         lane.counts().increment(NetCount.CONNECTIONS_CLOSED);
         if (slowReader != null) {
             slowReader.stop();

@@ -41,14 +41,16 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
 
     private final ClientConnection connection;
     private final Broker broker;
+    private final OpenConnections open;
     private @Nullable NegotiatedOptions negotiated;
     private @Nullable Exchange exchange;
     private @Nullable Accepted accepted;
     private boolean counted;
 
-    ConnectFlow(ClientConnection connection, Broker broker) {
+    ConnectFlow(ClientConnection connection, Broker broker, OpenConnections open) {
         this.connection = connection;
         this.broker = broker;
+        this.open = open;
         connection
                 .lane()
                 .timeouts()
@@ -155,12 +157,12 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
             return;
         }
         String user = identity.userName();
-        UserQuota users = connection.open().users();
+        UserQuota users = open.users();
         counted =
                 users.enters(
                         user,
                         Continued.is(connection.channel())
-                                || connection.open().replaces(agreed.clientId(), user));
+                                || open.replaces(agreed.clientId(), user));
         if (!counted) {
             connection.close(
                     ReasonCode.QUOTA_EXCEEDED,
@@ -181,7 +183,8 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
     }
 
     /** The shard says that the client is in. */
-    void attached(Attached attached) {
+    @Override
+    public void attached(Attached attached) {
         NegotiatedOptions agreed = Objects.requireNonNull(negotiated);
         Accepted verdict = Objects.requireNonNull(accepted);
         if (connection.isClosed()) {
@@ -210,9 +213,10 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
                         broker.decoderLimits(),
                         verdict.data()));
         connection.count(NetCount.CONNECTS_ACCEPTED);
-        ConnectedStage stage = new ConnectedStage(connection, broker, client, agreed, attached);
+        ConnectedStage stage =
+                new ConnectedStage(connection, broker, open, client, agreed, attached);
         connection.stage(stage);
-        connection.open().add(client.id(), stage);
+        open.add(client.id(), stage);
         connection.gate().open(ReadGate.Reason.CONNECTING);
         // From now on whoever bans it, or changes its password, finds it here.
         Refused meanwhile = broker.access().whyExpelled(client.identity());
@@ -222,10 +226,11 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
     }
 
     /** Accounts that are renamed, or new, are meant to have what the device had. */
-    void isAnothersSession() {
+    @Override
+    public void refused(ReasonCode reason) {
         Identity identity = accepted == null ? null : accepted.identity();
         String userName = identity == null ? null : identity.userName();
-        if (userName != null && LOG.isInfoEnabled()) {
+        if (reason == ReasonCode.NOT_AUTHORIZED && userName != null && LOG.isInfoEnabled()) {
             LOG.info(
                     "if {} is right there, give it the session: {}",
                     userName,
@@ -278,7 +283,7 @@ final class ConnectFlow extends Timeouts.Entry implements Stage {
     public void ended() {
         connection.lane().timeouts().clear(this);
         if (counted && accepted != null) {
-            connection.open().users().leaves(accepted.identity().userName());
+            open.users().leaves(accepted.identity().userName());
         }
     }
 

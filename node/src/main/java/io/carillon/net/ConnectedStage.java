@@ -43,6 +43,7 @@ final class ConnectedStage implements Stage {
 
     private final ClientConnection connection;
     private final Broker broker;
+    private final OpenConnections open;
     private final Client client;
     private final SessionLink session;
     private final ReceiveQuota quota;
@@ -66,6 +67,7 @@ final class ConnectedStage implements Stage {
     ConnectedStage(
             ClientConnection connection,
             Broker broker,
+            OpenConnections open,
             Client client,
             NegotiatedOptions negotiated,
             Attached attached) {
@@ -85,6 +87,7 @@ final class ConnectedStage implements Stage {
                                 negotiated.connect().properties().receiveMaximum())
                         : new TransientLink(connection, broker, client, negotiated, quota);
         this.broker = broker;
+        this.open = open;
         this.sessionExpirySecondsMax = broker.limits().sessionExpirySecondsMax();
         this.tellsReasons = negotiated.connect().properties().requestProblemInformation();
         this.receiveMaximum = negotiated.connect().properties().receiveMaximum();
@@ -173,15 +176,15 @@ final class ConnectedStage implements Stage {
         connection.closeSilently("the client disconnected: " + packet.reason());
     }
 
-    /** Packets of the durable session. */
-    void fromSession(List<Packet> packets) {
+    @Override
+    public void fromSession(List<Packet> packets) {
         if (session instanceof DurableLink durable) {
             durable.fromSession(packets);
         }
     }
 
-    /** The durable session has another leader. */
-    void leaderChanged() {
+    @Override
+    public void leaderChanged() {
         if (session instanceof DurableLink durable) {
             durable.leaderChanged();
         }
@@ -242,8 +245,8 @@ final class ConnectedStage implements Stage {
     @Override
     public void ended() {
         connection.count(NetCount.CLIENTS_GONE);
-        connection.open().remove(client.id(), this);
-        connection.open().users().leaves(client.identity().userName());
+        open.remove(client.id(), this);
+        open.users().leaves(client.identity().userName());
         if (keepAlive != null) {
             keepAlive.stop();
         }

@@ -3,6 +3,7 @@ package io.carillon.net;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.lane.EventLoopDelivery;
+import io.carillon.net.lane.NetCount;
 import io.carillon.net.listen.CertificateRevoked;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -44,9 +45,17 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     private void open(ChannelHandlerContext context) {
         if (connection == null) {
             EventLoopDelivery lane = broker.lanes().of((EventLoop) context.executor());
-            ClientConnection opened = new ClientConnection(broker, listener, lane, context, open);
+            ClientConnection opened =
+                    new ClientConnection(
+                            broker,
+                            listener,
+                            lane,
+                            context,
+                            each -> new ConnectFlow(each, broker, open),
+                            open);
             connection = opened;
-            opened.opened();
+            open.add(opened);
+            opened.count(NetCount.CONNECTIONS_OPENED);
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connections that are open, and those of clients that were let in by their ids. */
 @AnyThread
-final class OpenConnections {
+final class OpenConnections implements ClientConnection.CloseListener {
     private final Set<ClientConnection> all;
     private final Map<String, ConnectedStage> clients;
     private final DisconnectHistory disconnectHistory;
@@ -60,8 +60,12 @@ final class OpenConnections {
         all.add(connection);
     }
 
-    void remove(ClientConnection connection) {
+    @Override
+    public void closed(ClientConnection connection, DisconnectHistory.@Nullable Ending ending) {
         all.remove(connection);
+        if (ending != null) {
+            disconnectHistory.add(ending);
+        }
     }
 
     Set<ClientConnection> all() {

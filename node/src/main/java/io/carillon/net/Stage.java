@@ -2,13 +2,15 @@ package io.carillon.net;
 
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.shard.Attached;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a connection does with packets: first it lets the client in, then it serves it. On the event
  * loop.
  */
-sealed interface Stage permits ConnectFlow, ConnectedStage {
+interface Stage {
     /** A packet has come. */
     void packet(Packet packet);
 
@@ -17,6 +19,18 @@ sealed interface Stage permits ConnectFlow, ConnectedStage {
 
     /** The client takes packets again. */
     void writable();
+
+    /** The shard has let the client in. */
+    default void attached(Attached attached) {}
+
+    /** The shard has refused the client, whose connection is closed by now. */
+    default void refused(ReasonCode reason) {}
+
+    /** Packets of the durable session. */
+    default void fromSession(List<Packet> packets) {}
+
+    /** The durable session has another leader. */
+    default void leaderChanged() {}
 
     /** What a client of this stage is told when we end the connection, or null for nothing. */
     @Nullable Packet farewell(ReasonCode reason, String cause);

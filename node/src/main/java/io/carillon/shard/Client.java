@@ -25,7 +25,7 @@ final class Client implements Watcher.Party {
     // For the session.
     @Nullable DurableSession session;
     @Nullable DurableSubscriber subscriber;
-    @Nullable RetainedFeed feed;
+    @Nullable Feed feed;
 
     /** Null while nothing waits for the client. */
     @Nullable QueueMark queueMark;
@@ -43,6 +43,18 @@ final class Client implements Watcher.Party {
     boolean answered;
 
     private @Nullable DropHistory dropHistory;
+
+    /** The retained messages that are on their way to the session's new subscriptions. */
+    interface Feed {
+        /** A live message of the topic was queued. */
+        void seen(Topic topic);
+
+        /** A live message of the topic was dropped. */
+        void missed(Topic topic);
+
+        /** Goes on, if the session has room. */
+        void resume();
+    }
 
     Client(String id) {
         this.id = id;

@@ -45,15 +45,8 @@ final class DeduplicationTable {
      * compared: a copy may come by way of a former leader of the publisher's session, or from a
      * node that had lost sight of this leader, long after the message itself.
      */
-    private final LinkedHashMap<Source, TakenNumbers> sources = new LinkedHashMap<>(0, 0.75f, true);
-
-    /**
-     * Who numbers, and by which way it comes.
-     *
-     * @param via the shared subscription by which it comes, {@link #RETAINED}, or null: each brings
-     *     a message once
-     */
-    record Source(long session, @Nullable String via) {}
+    private final LinkedHashMap<PublishSource, TakenNumbers> sources =
+            new LinkedHashMap<>(0, 0.75f, true);
 
     DeduplicationTable(ShardContext shard) {
         this.shard = shard;
@@ -65,10 +58,10 @@ final class DeduplicationTable {
      * True if a message is here already. Alone, only what may have been routed before is looked
      * for.
      *
-     * @param via see {@link Source}
+     * @param via see {@link PublishSource}
      */
     boolean isKnown(PublishSequence sequence, @Nullable String via) {
-        Source source = new Source(sequence.session(), via);
+        PublishSource source = new PublishSource(sequence.session(), via);
         boolean clustered = shard.settings().isClustered();
         if (!clustered && !sequence.repeat()) {
             return false;
@@ -76,7 +69,7 @@ final class DeduplicationTable {
         return (clustered ? taken(source) : stored(source)).has(sequence.number());
     }
 
-    private TakenNumbers taken(Source source) {
+    private TakenNumbers taken(PublishSource source) {
         TakenNumbers known = sources.get(source);
         if (known == null) {
             known = stored(source);
@@ -85,7 +78,7 @@ final class DeduplicationTable {
         return known;
     }
 
-    private TakenNumbers stored(Source source) {
+    private TakenNumbers stored(PublishSource source) {
         shard.journal().flush();
         byte[] key = Keys.origin(shard.number(), source.session(), source.via());
         byte[] value = shard.store().get(Spaces.ORIGINS, key);
@@ -100,7 +93,7 @@ final class DeduplicationTable {
         long number = sequence.number();
         TakenNumbers taken = TakenNumbers.NONE.upTo(number);
         if (shard.settings().isClustered()) {
-            Source source = new Source(sequence.session(), via);
+            PublishSource source = new PublishSource(sequence.session(), via);
             TakenNumbers before = taken(source);
             boolean isShared = via != null && !via.equals(RETAINED);
             taken = isShared ? before.with(number) : before.upTo(number);
@@ -126,7 +119,8 @@ final class DeduplicationTable {
         PublishSequence connection = connection(publication);
         return connection != null
                 && (sequence == null || sequence.session() < 0)
-                && taken(new Source(connection.session(), RETAINED)).newest() > connection.number();
+                && taken(new PublishSource(connection.session(), RETAINED)).newest()
+                        > connection.number();
     }
 
     /** A retained message is taken: what is to be recorded with it. */
@@ -165,7 +159,7 @@ final class DeduplicationTable {
         sources.clear();
     }
 
-    private void learn(Source source, TakenNumbers taken) {
+    private void learn(PublishSource source, TakenNumbers taken) {
         sources.put(source, taken);
         if (sources.size() > SOURCES_MAX) {
             sources.pollFirstEntry();

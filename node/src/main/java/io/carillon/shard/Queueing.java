@@ -230,7 +230,7 @@ final class Queueing {
     }
 
     private static void seen(Publication publication, Client client) {
-        RetainedFeed feed = client.feed;
+        Client.Feed feed = client.feed;
         if (feed != null && publication.retain()) {
             feed.seen(publication.message().topic());
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * many as the queue has room for, so that neither fills up memory nor displaces other messages. It
  * goes on while the client is away.
  */
-final class RetainedFeed {
+final class RetainedFeed implements Client.Feed {
     private static final long RETRY_MILLIS = 100;
 
     /** Topics of which a newer message was queued already; if there are more, all is read anew. */
@@ -57,11 +57,11 @@ final class RetainedFeed {
     /** The one of a client, which ends when it has brought everything. */
     static RetainedFeed of(
             ShardContext shard, Client client, DurableSession session, SendScheduler scheduler) {
-        RetainedFeed feed = client.feed;
-        if (feed == null) {
-            feed = new RetainedFeed(shard, client, session, scheduler);
-            client.feed = feed;
+        if (client.feed instanceof RetainedFeed running) {
+            return running;
         }
+        RetainedFeed feed = new RetainedFeed(shard, client, session, scheduler);
+        client.feed = feed;
         return feed;
     }
 
@@ -83,7 +83,8 @@ final class RetainedFeed {
      * A message that is published with the retain flag has reached the session by itself: an older
      * one that was read in between must not follow it.
      */
-    void seen(Topic topic) {
+    @Override
+    public void seen(Topic topic) {
         if (subscriptions.isEmpty()) {
             return;
         }
@@ -98,14 +99,16 @@ final class RetainedFeed {
      * A message that is published with the retain flag was dropped, as the client is slow: it gets
      * what is retained there once it takes more.
      */
-    void missed(Topic topic) {
+    @Override
+    public void missed(Topic topic) {
         if (!missed.add(topic)) {
             add(MissedTopics.forRetained(session.subscriptions().values()));
         }
     }
 
     /** Goes on if there is something to read and room for it. */
-    void resume() {
+    @Override
+    public void resume() {
         Subscription subscription = next();
         if (reading) {
             return;

@@ -48,7 +48,7 @@ final class SendScheduler {
                     forgetReadAhead();
                 }
                 settle(client, session);
-                RetainedFeed feed = client.feed;
+                Client.Feed feed = client.feed;
                 if (feed != null) {
                     feed.resume();
                 }

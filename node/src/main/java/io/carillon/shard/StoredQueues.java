@@ -40,7 +40,7 @@ final class StoredQueues implements QueueStore {
 
     // What this turn changes.
     private final List<SessionQueue> changed = new ArrayList<>();
-    private final Map<DeduplicationTable.Source, Received> origins = new LinkedHashMap<>();
+    private final Map<PublishSource, Received> origins = new LinkedHashMap<>();
     private long bytes;
     private int entries;
     private int chunkEntries;
@@ -118,7 +118,7 @@ final class StoredQueues implements QueueStore {
     /** A message was taken that had that number. */
     void add(Received received) {
         journal.gather();
-        origins.put(new DeduplicationTable.Source(received.session(), received.via()), received);
+        origins.put(new PublishSource(received.session(), received.via()), received);
     }
 
     /** An entry is done with. */

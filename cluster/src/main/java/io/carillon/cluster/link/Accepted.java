@@ -36,6 +36,7 @@ final class Accepted implements Wire.Listener {
     private static final long ACK_BYTES = 256 << 10;
 
     private final Context context;
+    private final Receivers receivers;
     private final Wire wire;
     private final Function<Hello, Receiver> newReceiver;
     private final Consumer<Accepted> whenClosed;
@@ -57,10 +58,12 @@ final class Accepted implements Wire.Listener {
 
     Accepted(
             Context context,
+            Receivers receivers,
             Wire wire,
             Function<Hello, Receiver> newReceiver,
             Consumer<Accepted> whenClosed) {
         this.context = context;
+        this.receivers = receivers;
         this.wire = wire;
         this.newReceiver = newReceiver;
         this.whenClosed = whenClosed;
@@ -197,8 +200,7 @@ final class Accepted implements Wire.Listener {
     }
 
     private void hello(Hello hello) {
-        Refusal refusal =
-                context.handshake().judge(hello, context.receivers().known(hello.from().node()));
+        Refusal refusal = context.handshake().judge(hello, receivers.known(hello.from().node()));
         if (refusal != null) {
             context.refusals().tell(refusal, wire.remote(), false);
             end();
@@ -211,7 +213,7 @@ final class Accepted implements Wire.Listener {
         if (!joinsParts) {
             answers.limit(context.settings().earlierBodyBytesMax());
         }
-        Receiver to = context.receivers().of(hello, newReceiver);
+        Receiver to = receivers.of(hello, newReceiver);
         receiver = to;
         wire.known();
         silence = new Silence(SILENT_BEATS_MAX);

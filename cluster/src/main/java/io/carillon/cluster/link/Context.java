@@ -18,11 +18,9 @@ record Context(
         LinkIdentity self,
         Versions versions,
         LinkSettings settings,
-        PeerHandler handler,
         PeerListener listener,
         RandomGenerator random,
         Handshake handshake,
-        Receivers receivers,
         RefusalLog refusals,
         AtomicLong numbers,
         AtomicReference<Pulse> pulseNow) {

@@ -33,6 +33,8 @@ public final class PeerLinks {
     private record Link(Sender sender, PeerLink face) {}
 
     private final Context context;
+    private final PeerHandler handler;
+    private final Receivers receivers = new Receivers();
     private final Map<NodeId, Link> links = new ConcurrentHashMap<>();
     private final Map<NodeId, LinkCounters> counters = new ConcurrentHashMap<>();
     private final LinkCounters othersCounters = new LinkCounters();
@@ -66,6 +68,7 @@ public final class PeerLinks {
             PeerHandler handler,
             PeerListener listener,
             RandomGenerator random) {
+        this.handler = handler;
         this.context =
                 new Context(
                         loop,
@@ -73,11 +76,9 @@ public final class PeerLinks {
                         self,
                         versions,
                         settings,
-                        handler,
                         new CarefulListener(listener),
                         random,
                         new Handshake(self, versions),
-                        new Receivers(),
                         new RefusalLog(settings.beatMillis()),
                         new AtomicLong(),
                         new AtomicReference<>(Pulse.NONE));
@@ -167,8 +168,11 @@ public final class PeerLinks {
         Accepted next =
                 new Accepted(
                         context,
+                        receivers,
                         wire,
-                        hello -> new Receiver(context, hello, countersOf(hello.from().node())),
+                        hello ->
+                                new Receiver(
+                                        context, handler, hello, countersOf(hello.from().node())),
                         accepted::remove);
         accepted.add(next);
         return next;
@@ -198,7 +202,8 @@ public final class PeerLinks {
         LinkCounters counted = countersOf(peer);
         Outbox outbox = new Outbox(settings);
         Calls calls = new Calls(peer, context.loop(), settings.callsMax(), counted);
-        Sender sender = new Sender(peer, address, context, outbox, calls, counted);
+        Sender sender =
+                new Sender(peer, address, context, receivers::known, outbox, calls, counted);
         return new Link(sender, new PeerLink(sender, context, outbox, calls, counted));
     }
 
@@ -213,7 +218,7 @@ public final class PeerLinks {
             return;
         }
         context.refusals().beat();
-        context.receivers().beat();
+        receivers.beat();
         for (Link each : links.values()) {
             each.sender().beat();
         }

@@ -19,6 +19,7 @@ final class Receiver {
     private static final long NAME_MILLIS = 10_000;
 
     private final Context context;
+    private final PeerHandler handler;
     private final LinkIdentity identity;
     private final long series;
     private final LinkCounters counters;
@@ -31,8 +32,9 @@ final class Receiver {
     private long openBytes;
     private long quietMillis;
 
-    Receiver(Context context, Hello hello, LinkCounters counters) {
+    Receiver(Context context, PeerHandler handler, Hello hello, LinkCounters counters) {
         this.context = context;
+        this.handler = handler;
         this.identity = hello.from();
         this.series = hello.series();
         this.attempt = hello.attempt();
@@ -126,7 +128,7 @@ final class Receiver {
         open.add(batch);
         openBytes += frameBytes;
         try {
-            context.handler().received(batch);
+            handler.received(batch);
         } catch (RuntimeException e) {
             // Else one bad message would stop all that comes after it.
             LOG.error("a batch of node {} failed and is dropped", identity.node(), e);

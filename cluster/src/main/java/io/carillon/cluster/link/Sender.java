@@ -8,6 +8,7 @@ import io.carillon.cluster.link.Control.Refusal;
 import io.carillon.cluster.link.Control.Welcome;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +31,7 @@ final class Sender implements Dialled.Owner {
 
     private final NodeId peer;
     private final Context context;
+    private final Function<NodeId, @Nullable KnownPeer> knownPeers;
     private final Outbox outbox;
     private final Calls calls;
     private final LinkCounters counters;
@@ -60,12 +62,14 @@ final class Sender implements Dialled.Owner {
             NodeId peer,
             InetSocketAddress address,
             Context context,
+            Function<NodeId, @Nullable KnownPeer> knownPeers,
             Outbox outbox,
             Calls calls,
             LinkCounters counters) {
         this.peer = peer;
         this.address = address;
         this.context = context;
+        this.knownPeers = knownPeers;
         this.outbox = outbox;
         this.calls = calls;
         this.counters = counters;
@@ -270,7 +274,7 @@ final class Sender implements Dialled.Owner {
 
     @Override
     public void welcomed(Welcome welcome) throws FrameDamaged {
-        Refusal refusal = context.handshake().judge(welcome, peer, context.receivers().known(peer));
+        Refusal refusal = context.handshake().judge(welcome, peer, knownPeers.apply(peer));
         if (refusal != null) {
             context.refusals().tell(refusal, described(), false);
             hangUp(ControlCodec.encode(refusal));

@@ -98,4 +98,14 @@ final class Entries {
                                     + " one");
         };
     }
+
+    /** A length that what follows it can hold. */
+    static int checkedLength(ByteBuffer in) {
+        int length = in.getInt();
+        if (length < 0 || length > in.remaining()) {
+            throw new IllegalArgumentException(
+                    "a length of " + length + " where " + in.remaining() + " bytes are left");
+        }
+        return length;
+    }
 }

@@ -68,7 +68,7 @@ final class Frames {
             GroupMember sender = new GroupMember(seat);
             List<Message> messages = new ArrayList<>();
             while (in.hasRemaining()) {
-                int length = checkedLength(in);
+                int length = Entries.checkedLength(in);
                 messages.add(reader.read(sender, in.slice(in.position(), length)));
                 in.position(in.position() + length);
             }
@@ -90,15 +90,5 @@ final class Frames {
                     "a frame of version " + version + ", and this release knows " + VERSION);
         }
         return in.get();
-    }
-
-    /** A length that what follows it can hold. */
-    static int checkedLength(ByteBuffer in) {
-        int length = in.getInt();
-        if (length < 0 || length > in.remaining()) {
-            throw new IllegalArgumentException(
-                    "a length of " + length + " where " + in.remaining() + " bytes are left");
-        }
-        return length;
     }
 }

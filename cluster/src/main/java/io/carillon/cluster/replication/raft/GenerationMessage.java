@@ -49,7 +49,7 @@ sealed interface GenerationMessage {
                 case ASK -> new Ask();
                 case NOTICE -> {
                     boolean inForce = in.get() != 0;
-                    byte[] generation = new byte[Frames.checkedLength(in)];
+                    byte[] generation = new byte[Entries.checkedLength(in)];
                     in.get(generation);
                     yield new Notice(GroupConfiguration.read(generation), inForce);
                 }

@@ -65,7 +65,7 @@ final class MessageReader {
         }
         List<LogEntry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            int length = Frames.checkedLength(in);
+            int length = Entries.checkedLength(in);
             ByteBuffer entry = in.slice(in.position(), length);
             entries.add(Entries.read(previous.index() + 1 + i, entry));
             in.position(in.position() + length);
@@ -78,7 +78,7 @@ final class MessageReader {
         int part = in.getInt();
         Place last = place(in);
         boolean isLast = flag(in);
-        byte[] rows = new byte[Frames.checkedLength(in)];
+        byte[] rows = new byte[Entries.checkedLength(in)];
         in.get(rows);
         return new Message.Part(term, transfer, part, last.index(), last.term(), isLast, rows);
     }

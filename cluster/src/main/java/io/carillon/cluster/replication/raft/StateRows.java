@@ -90,7 +90,7 @@ final class StateRows implements AutoCloseable {
     }
 
     private static byte[] sized(ByteBuffer in) {
-        byte[] bytes = new byte[Frames.checkedLength(in)];
+        byte[] bytes = new byte[Entries.checkedLength(in)];
         in.get(bytes);
         return bytes;
     }
