@@ -14,14 +14,19 @@
   <description>The load generator, the fault checker and the comparison with other brokers</description>
 
   <properties>
-    <!-- JMH's generated code is its own, and its states are complete once they are set up. -->
-    <errorprone.moduleOptions>-XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup</errorprone.moduleOptions>
+    <!-- JMH's generated code is its own, and its states are complete once they are set up. picocli sets @Spec fields. -->
+    <errorprone.moduleOptions>-XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec</errorprone.moduleOptions>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.carillon</groupId>
       <artifactId>carillon-node</artifactId>
+    </dependency>
+    <!-- The command lines of all programs here. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>

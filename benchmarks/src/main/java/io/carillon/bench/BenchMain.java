@@ -1,5 +1,6 @@
 package io.carillon.bench;
 
+import io.carillon.bench.cli.CommandLines;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.client.LoadLoops;
 import io.carillon.bench.report.Report;
@@ -11,21 +12,38 @@ import io.carillon.bench.transport.Transport;
 import io.carillon.bench.transport.TransportException;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** The program {@code carillon-bench}. */
-public final class BenchMain {
+public final class BenchMain implements Callable<Integer> {
     private static final int GOOD = 0;
     private static final int FAULTS = 1;
-    private static final int USAGE = 2;
+    private static final int FAILED = 2;
     private static final int REPORT_TIMEOUT_SECONDS = 15;
 
     private static final Interruption INTERRUPTION = new Interruption();
 
-    private BenchMain() {}
+    private final Subcommand command;
+    private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
+
+    private BenchMain(Subcommand command) {
+        this.command = command;
+        spec.usageMessage()
+                .description(command.meaning())
+                .abbreviateSynopsis(true)
+                .sortOptions(false);
+        for (Option option : command.options()) {
+            spec.addOption(option.toSpec(command.defaultValue(option)));
+        }
+    }
 
     public static void main(String[] words) {
         // The load must cost less than the broker: no check of what our own few lines do.
@@ -55,27 +73,33 @@ public final class BenchMain {
     }
 
     static int run(List<String> words) {
-        try {
-            if (words.contains("--help")) {
-                System.out.print(help(words));
-                return GOOD;
-            }
-            Arguments arguments = Arguments.parse(words);
-            ReportFiles files = ReportFiles.of(arguments);
-            Report report = measure(arguments);
-            System.out.print(report.text());
-            files.write(report);
-            return report.faults().isEmpty() ? GOOD : FAULTS;
-        } catch (UsageException | LoadException | TransportException | IOException e) {
-            System.err.println("carillon-bench: " + e.getMessage());
-            return USAGE;
-        }
+        return commandLine().execute(words.toArray(String[]::new));
     }
 
-    private static String help(List<String> words) throws UsageException {
-        return words.getFirst().equals("--help")
-                ? Help.general()
-                : Help.of(Arguments.parse(words.subList(0, 1)).command());
+    static CommandLine commandLine() {
+        CommandSpec program =
+                CommandSpec.create().name("carillon-bench").exitCodeOnExecutionException(FAILED);
+        program.usageMessage()
+                .description("Puts load on an MQTT broker and measures it.")
+                .footer(
+                        "carillon-bench COMMAND --help lists the command's options.",
+                        "Ends with 0; with 1 where the broker lost, doubled or reordered messages"
+                                + " or closed connections; with 2 where the command line or a"
+                                + " connection was wrong.");
+        for (Subcommand command : Subcommand.values()) {
+            program.addSubcommand(command.word(), new BenchMain(command).spec);
+        }
+        return CommandLines.create(program);
+    }
+
+    @Override
+    public Integer call() throws UsageException, LoadException, TransportException, IOException {
+        Arguments arguments = new Arguments(command, spec.commandLine().getParseResult());
+        ReportFiles files = ReportFiles.of(arguments);
+        Report report = measure(arguments);
+        System.out.print(report.text());
+        files.write(report);
+        return report.faults().isEmpty() ? GOOD : FAULTS;
     }
 
     private static Report measure(Arguments arguments)

@@ -1,5 +1,7 @@
 package io.carillon.bench;
 
+import picocli.CommandLine.Model.OptionSpec;
+
 import java.util.Locale;
 
 /** An option of the command line: what follows it, what it means, and its value when left out. */
@@ -49,12 +51,12 @@ enum Option {
 
     private final String form;
     private final String meaning;
-    private final String standard;
+    private final String defaultValue;
 
-    Option(String form, String meaning, String standard) {
+    Option(String form, String meaning, String defaultValue) {
         this.form = form;
         this.meaning = meaning;
-        this.standard = standard;
+        this.defaultValue = defaultValue;
     }
 
     /** As the user writes it, for example {@code --broker-pid}. */
@@ -62,22 +64,25 @@ enum Option {
         return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** What is to follow it; empty if nothing is. */
-    String form() {
-        return form;
-    }
-
     /** True if it is said or not, and takes no value. */
     boolean isSwitch() {
         return form.isEmpty();
     }
 
-    String meaning() {
-        return meaning;
+    /** Describes it to picocli, with the default that it has in one subcommand. */
+    OptionSpec toSpec(String fallback) {
+        OptionSpec.Builder spec = OptionSpec.builder(flag()).description(meaning);
+        if (isSwitch()) {
+            return spec.arity("0").build();
+        }
+        if (!fallback.isEmpty()) {
+            spec.defaultValue(fallback).description(meaning + " (${DEFAULT-VALUE})");
+        }
+        return spec.type(String.class).paramLabel(form).build();
     }
 
     /** Its value when left out. */
-    String standard() {
-        return standard;
+    String defaultValue() {
+        return defaultValue;
     }
 }

@@ -2,11 +2,13 @@ package io.carillon.bench;
 
 import io.carillon.bench.client.Protocol;
 import io.carillon.bench.scenario.Settings;
+
+import org.jspecify.annotations.Nullable;
+
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Turns the written values of options into settings, checking each. */
 final class SettingsReader {
@@ -49,7 +51,7 @@ final class SettingsReader {
                 number(Option.SESSIONS, 1, CLIENTS_MAX),
                 number(Option.PUBLISHERS, 1, CLIENTS_MAX),
                 number(Option.SUBSCRIBERS, 1, CLIENTS_MAX),
-                number(Option.RATE, arguments.command() == Command.LATENCY ? 1 : 0, RATE_MAX),
+                number(Option.RATE, arguments.command() == Subcommand.LATENCY ? 1 : 0, RATE_MAX),
                 number(Option.MEMBERS, 1, CLIENTS_MAX),
                 number(Option.GROUPS, 1, CLIENTS_MAX),
                 number(Option.FILTERS, 1, FILTERS_MAX),

@@ -26,6 +26,9 @@ import io.carillon.nodes.Leftovers;
 import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
 import io.carillon.nodes.Nodes.Blueprint;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,7 +41,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** One run: brokers, clients, faults, quiet, and the verdict. */
 final class Check {
@@ -58,8 +60,8 @@ final class Check {
 
     Check(CheckOptions options) throws IOException {
         this.options = options;
-        Files.createDirectories(options.work());
-        this.history = options.work().resolve("history-" + options.seed() + ".tsv.gz");
+        Files.createDirectories(options.work);
+        this.history = options.work.resolve("history-" + options.seed + ".tsv.gz");
     }
 
     Path history() {
@@ -67,15 +69,15 @@ final class Check {
     }
 
     Verdict run() throws CompareException, IOException, InterruptedException {
-        try (WorkFolder _ = WorkFolder.take(options.work())) {
+        try (WorkFolder _ = WorkFolder.take(options.work)) {
             Leftovers.clear();
             // More than there are nodes: somebody may join, and one may become three.
-            int hosts = Math.max(options.nodes() + 1, Schedule.GROWN);
-            if (!options.command().isEmpty()) {
+            int hosts = Math.max(options.nodes + 1, Schedule.GROWN);
+            if (!options.command.isEmpty()) {
                 given();
-            } else if (!options.brokers().isEmpty()) {
-                load(new Brokers(options.brokers()), null);
-            } else if (options.having().contains(Takes.NETWORK)) {
+            } else if (!options.brokers.isEmpty()) {
+                load(new Brokers(options.brokers), null);
+            } else if (options.having.contains(Takes.NETWORK)) {
                 try (Lan lan = Lan.of(hosts)) {
                     nodes(lan.hosts(), lan);
                 }
@@ -88,43 +90,43 @@ final class Check {
     }
 
     private void given() throws CompareException, IOException, InterruptedException {
-        InetSocketAddress at = options.brokers().getFirst();
-        Path log = options.work().resolve("broker.log");
-        try (CommandNode broker = new CommandNode(options.command(), at, log)) {
-            say("starts " + options.command());
+        InetSocketAddress at = options.brokers.getFirst();
+        Path log = options.work.resolve("broker.log");
+        try (CommandNode broker = new CommandNode(options.command, at, log)) {
+            say("starts " + options.command);
             broker.launch();
             broker.awaitReady();
-            load(new Brokers(options.brokers()), new GivenBroker(broker));
+            load(new Brokers(options.brokers), new GivenBroker(broker));
         }
     }
 
     private void nodes(List<Host> hosts, @Nullable Lan lan)
             throws CompareException, IOException, InterruptedException {
-        Path folder = options.work().resolve("nodes");
+        Path folder = options.work.resolve("nodes");
         // In a network of their own the clients come from another host.
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
-        settings.addAll(options.settings());
+        settings.addAll(options.settings);
         Blueprint blueprint =
                 new Blueprint(
-                        options.program(),
+                        options.program,
                         folder,
-                        options.having().contains(Takes.DISKS),
-                        options.having().contains(Takes.CLOCKS),
+                        options.having.contains(Takes.DISKS),
+                        options.having.contains(Takes.CLOCKS),
                         settings);
-        try (Nodes nodes = Nodes.of(blueprint, hosts.subList(0, options.nodes()))) {
+        try (Nodes nodes = Nodes.of(blueprint, hosts.subList(0, options.nodes))) {
             say("starts " + nodes);
             nodes.start();
             own = nodes;
             Brokers brokers = new Brokers(nodes.all().stream().map(Node::mqtt).toList());
-            List<Host> spares = hosts.subList(options.nodes(), hosts.size());
-            Site site = new OwnNodes(nodes, lan, spares, brokers, options.otherProgram());
+            List<Host> spares = hosts.subList(options.nodes, hosts.size());
+            Site site = new OwnNodes(nodes, lan, spares, brokers, options.otherProgram);
             load(brokers, site);
         }
     }
 
     private void load(Brokers brokers, @Nullable Site site)
             throws CompareException, IOException, InterruptedException {
-        List<Plan> plans = ClientPlans.of(run, options.rate(), options.shared());
+        List<Plan> plans = ClientPlans.of(run, (double) options.rate, !options.noShared);
         try (HistoryFile file = new HistoryFile(history);
                 Stage stage =
                         new Stage(
@@ -137,13 +139,13 @@ final class Check {
             if (holdings != null) {
                 holdings.before();
             }
-            Load load = new Load(stage, plans, options.seed());
+            Load load = new Load(stage, plans, options.seed);
             if (!load.gather(GATHER_MILLIS_MAX)) {
                 throw new CompareException(
                         "not all clients are let in and granted what they ask for: "
                                 + load.waiting());
             }
-            say("%d clients on %d nodes".formatted(plans.size(), options.nodes()));
+            say("%d clients on %d nodes".formatted(plans.size(), options.nodes));
             clock.scheduleAtFixedRate(
                     () -> say(Progress.counts(stage)),
                     PROGRESS_SECONDS,
@@ -152,7 +154,7 @@ final class Check {
             load.storm();
             rage(stage, site);
             say("waits until all is quiet");
-            long settleMillis = TimeUnit.SECONDS.toMillis(options.settleSeconds());
+            long settleMillis = TimeUnit.SECONDS.toMillis(options.settleSeconds);
             if (!load.settle(settleMillis)) {
                 say("it is not quiet; these wait: " + load.waiting());
             }
@@ -186,25 +188,24 @@ final class Check {
      * all that was acknowledged is owed.
      */
     private long expiryMillis() {
-        return options.having().contains(Takes.CLOCKS)
+        return options.having.contains(Takes.CLOCKS)
                 ? TimeUnit.SECONDS.toMillis(
-                        EXPIRY_SECONDS_MIN + options.seconds() + 2L * options.settleSeconds())
+                        EXPIRY_SECONDS_MIN + options.seconds + 2L * options.settleSeconds)
                 : 0;
     }
 
     private void rage(Stage stage, @Nullable Site site)
             throws CompareException, IOException, InterruptedException {
-        if (!options.faultsFrom().isEmpty()) {
-            try (BufferedReader lines = Files.newBufferedReader(Path.of(options.faultsFrom()))) {
+        if (!options.faultsFrom.isEmpty()) {
+            try (BufferedReader lines = Files.newBufferedReader(Path.of(options.faultsFrom))) {
                 new ToldFaults(stage::nanos, stage::record).follow(lines);
             }
             return;
         }
-        long until = stage.nanos() + TimeUnit.SECONDS.toNanos(options.seconds());
-        if (site != null && !options.faults().isEmpty()) {
+        long until = stage.nanos() + TimeUnit.SECONDS.toNanos(options.seconds);
+        if (site != null && !options.faults.isEmpty()) {
             Schedule schedule =
-                    new Schedule(
-                            options.seed(), options.faults(), options.nodes(), options.together());
+                    new Schedule(options.seed, options.faults, options.nodes, options.together);
             Nemesis nemesis = new Nemesis(site, schedule, stage::nanos, stage::record);
             try {
                 nemesis.rage(until);

@@ -1,6 +1,8 @@
 package io.carillon.check;
 
-import io.carillon.bench.picture.Drawing;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
+
+import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.campaign.CampaignMain;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
@@ -9,24 +11,55 @@ import io.carillon.check.report.Document;
 import io.carillon.check.report.Picture;
 import io.carillon.check.report.Words;
 import io.carillon.compare.CompareException;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
 /** The program {@code carillon-check}. */
-public final class CheckMain {
+@Command(
+        name = "carillon-check",
+        description = {
+            "Puts clients and faults on MQTT brokers and decides whether promises were kept.",
+            "Ends with 0 if all were, 1 if one was broken, 2 if that could not be found out."
+        },
+        abbreviateSynopsis = true,
+        sortOptions = false,
+        exitCodeOnExecutionException = CheckMain.NOT_RUN)
+public final class CheckMain implements Callable<Integer> {
     private static final int KEPT = 0;
     private static final int BROKEN = 1;
-    private static final int NOT_RUN = 2;
+    static final int NOT_RUN = 2;
 
     /** The folder of the distribution, told by the script that starts this. */
     private static final String HOME = "carillon.home";
 
-    private CheckMain() {}
+    @Spec private CommandSpec spec;
+    @Mixin private final CheckOptions options;
+
+    @Option(names = "--list", help = true, description = "lists the faults")
+    private boolean list;
+
+    @Option(names = "--judge", paramLabel = "FILE", description = "judges an earlier history again")
+    private @Nullable Path judge;
+
+    CheckMain(Path home) {
+        options = new CheckOptions(home);
+    }
 
     public static void main(String[] words) {
         CountDownLatch over = new CountDownLatch(1);
@@ -40,11 +73,13 @@ public final class CheckMain {
                                     await(over);
                                 },
                                 "signal"));
-        int exit = NOT_RUN;
+        int exit;
         try {
             exit = run(List.of(words));
-        } catch (InterruptedException e) {
-            System.err.println("carillon-check: ended early; nothing is left behind");
+        } catch (RuntimeException | Error e) {
+            // The JVM would exit with 1, which means a broken promise here.
+            e.printStackTrace();
+            exit = NOT_RUN;
         } finally {
             over.countDown();
         }
@@ -59,41 +94,34 @@ public final class CheckMain {
         }
     }
 
-    static int run(List<String> words) throws InterruptedException {
-        if (words.contains("--help")) {
-            System.out.print(CheckOptions.HELP + CampaignMain.HELP);
-            return KEPT;
-        }
-        if (words.contains("--list")) {
+    static int run(List<String> words) {
+        Path home = Path.of(System.getProperty(HOME, "."));
+        CommandLine single = CommandLines.create(new CheckMain(home));
+        CommandLine campaign = CommandLines.create(new CampaignMain(home));
+        single.getHelpSectionMap().put(SECTION_KEY_FOOTER, _ -> "\n" + campaign.getUsageMessage());
+        CommandLine chosen = CampaignMain.handles(words) ? campaign : single;
+        return chosen.execute(words.toArray(String[]::new));
+    }
+
+    @Override
+    public Integer call() throws CompareException, IOException, InterruptedException {
+        if (list) {
             for (FaultKind kind : FaultKind.values()) {
                 System.out.printf("%-12s %s%n", kind.word(), kind.meaning());
             }
             return KEPT;
         }
-        try {
-            if (words.size() == 2 && words.getFirst().equals("--judge")) {
-                return print(Judge.of(Path.of(words.getLast())));
+        if (judge != null) {
+            if (spec.commandLine().getParseResult().matchedOptions().size() > 1) {
+                throw new CompareException("--judge goes without other options");
             }
-            Path home = Path.of(System.getProperty(HOME, "."));
-            if (CampaignMain.wants(words)) {
-                return CampaignMain.run(words, home);
-            }
-            CheckOptions options = CheckOptions.parse(words, home);
-            if (!options.picture().isEmpty() && !Drawing.canWrite(options.picture())) {
-                throw new CompareException("--picture takes a name that ends with .svg or .png");
-            }
-            Check check = new Check(options);
-            Verdict verdict = check.run();
-            report(options, verdict, check.history());
-            return verdict.kept() ? KEPT : BROKEN;
-        } catch (CompareException | IOException e) {
-            System.err.println("carillon-check: " + e.getMessage());
-            return NOT_RUN;
-        } catch (RuntimeException | Error e) {
-            // Java would end with what means a broken promise here.
-            e.printStackTrace();
-            return NOT_RUN;
+            return print(Judge.of(judge));
         }
+        options.validate();
+        Check check = new Check(options);
+        Verdict verdict = check.run();
+        report(verdict, check.history());
+        return verdict.kept() ? KEPT : BROKEN;
     }
 
     private static int print(Verdict verdict) {
@@ -101,42 +129,41 @@ public final class CheckMain {
         return verdict.kept() ? KEPT : BROKEN;
     }
 
-    private static void report(CheckOptions options, Verdict verdict, Path history)
-            throws IOException {
+    private void report(Verdict verdict, Path history) throws IOException {
         print(verdict);
         System.out.printf(
                 "%n%s with seed %d; the whole history is in %s%n",
                 verdict.kept() ? "All was kept" : verdict.violations() + " violations",
-                options.seed(),
+                options.seed,
                 history);
-        if (!options.json().isEmpty()) {
-            Files.writeString(Path.of(options.json()), Document.of(verdict, settings(options)));
+        if (!options.json.isEmpty()) {
+            Files.writeString(Path.of(options.json), Document.of(verdict, settings()));
         }
-        if (!options.picture().isEmpty()) {
-            String subtitle = "seed %d · %s".formatted(options.seed(), faults(options));
+        if (!options.picture.isEmpty()) {
+            String subtitle = "seed %d · %s".formatted(options.seed, faults());
             String title =
-                    "carillon-check, %d nodes, %d s".formatted(options.nodes(), options.seconds());
-            Picture.of(title, subtitle, verdict.timeline()).write(Path.of(options.picture()));
+                    "carillon-check, %d nodes, %d s".formatted(options.nodes, options.seconds);
+            Picture.of(title, subtitle, verdict.timeline()).write(Path.of(options.picture));
         }
     }
 
-    private static List<String> faults(CheckOptions options) {
-        return options.faults().stream().map(FaultKind::word).toList();
+    private List<String> faults() {
+        return options.faults.stream().map(FaultKind::word).toList();
     }
 
-    private static Map<String, Object> settings(CheckOptions options) {
+    private Map<String, Object> settings() {
         Map<String, Object> settings = new LinkedHashMap<>();
-        settings.put("nodes", options.nodes());
-        settings.put("brokers", options.brokers().stream().map(Object::toString).toList());
-        settings.put("command", options.command());
-        settings.put("seconds", options.seconds());
-        settings.put("seed", options.seed());
-        settings.put("faults", faults(options));
-        settings.put("together", options.together());
-        settings.put("rate", options.rate());
-        settings.put("set", options.settings());
-        settings.put("carillon", options.program().toString());
-        Path other = options.otherProgram();
+        settings.put("nodes", options.nodes);
+        settings.put("brokers", options.brokers.stream().map(Object::toString).toList());
+        settings.put("command", options.command);
+        settings.put("seconds", options.seconds);
+        settings.put("seed", options.seed);
+        settings.put("faults", faults());
+        settings.put("together", options.together);
+        settings.put("rate", (double) options.rate);
+        settings.put("set", options.settings);
+        settings.put("carillon", options.program.toString());
+        Path other = options.otherProgram;
         settings.put("upgradeTo", other == null ? "" : other.toString());
         return settings;
     }

@@ -1,9 +1,14 @@
 package io.carillon.check;
 
+import io.carillon.bench.picture.Drawing;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.nemesis.FaultKind.Takes;
 import io.carillon.compare.CompareException;
-import io.carillon.compare.OptionWords;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,241 +17,220 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The command line, understood.
- *
- * @param brokers that somebody else has started; empty if this program starts {@code nodes} itself
- * @param command that starts the one broker of {@code brokers}; empty if it runs
- * @param faultsFrom file that tells of the faults of those brokers; empty if nobody does
- * @param having what the nodes get, so that it can be made to fail
- * @param otherProgram that nodes are upgraded to, or taken back to; null if they stay what they are
- * @param settings of its own nodes, each {@code key=value}
- * @param json where to write the verdict for programs, and so on; empty is nowhere
- */
-record CheckOptions(
-        int nodes,
-        List<InetSocketAddress> brokers,
-        String command,
-        String faultsFrom,
-        int seconds,
-        long seed,
-        List<FaultKind> faults,
-        double rate,
-        int settleSeconds,
-        Set<Takes> having,
-        boolean together,
-        boolean shared,
-        Path program,
-        @Nullable Path otherProgram,
-        Path work,
-        List<String> settings,
-        String json,
-        String picture) {
-    static final String HELP =
-            """
-            carillon-check [OPTION]...
+/** The options of one run of {@code carillon-check}. An empty text means "not given". */
+final class CheckOptions {
+    private static final int MQTT_PORT = 1883;
 
-            Puts clients and faults on MQTT brokers and decides whether promises were kept.
-            Ends with 0 if all were, 1 if one was broken, 2 if that could not be found out.
+    @Option(
+            names = "--nodes",
+            paramLabel = "NUMBER",
+            description = "starts this many Carillon nodes on this machine (${DEFAULT-VALUE})")
+    int nodes = 3;
 
-              --nodes NUMBER         starts so many nodes of Carillon on this machine (3)
-              --brokers HOST:PORT,.. takes these brokers instead, without faults
-              --command COMMAND      starts the broker that will be at --brokers, in the
-                                     foreground, so that it can be disturbed
-              --faults-from FILE     others disturb --brokers, and tell of it here, which may be
-                                     a pipe: lines "begin NUMBER KIND WHAT" and "end NUMBER".
-                                     It lasts until the file ends
-              --seconds SECONDS      how long clients and faults go on (60)
-              --seed NUMBER          the same seed draws the same faults; else by chance
-              --faults KINDS         by commas, or all or none (kill,pause,restart);
-                                     those about network, disks or clocks take the next,
-                                     and upgrade takes --upgrade-to
-              --together             half of the time two faults come at once
-              --network              nodes get a network of their own, that can be cut (root)
-              --disks                nodes get disks of their own, that can fail (root)
-              --clocks               nodes get clocks of their own, that can be wrong
-              --rate MESSAGES        a second, of all publishers together (200)
-              --settle SECONDS       how long it may take afterwards until all is quiet, and
-                                     then until retained messages are told, and until the
-                                     nodes hold nothing any more (90)
-              --no-shared            the brokers know no shared subscriptions
-              --set KEY=VALUE        a setting of its own nodes; can be given again
-              --carillon PROGRAM     the node's program, where it is not beside this one
-              --upgrade-to PROGRAM   a node's program of another release: with --faults upgrade,
-                                     and if there is no --faults, one node after the other goes
-                                     on with it on its data. It lasts until all have it
-              --work FOLDER          for data, logs and the history (target/check)
-              --json FILE            writes the verdict as JSON too
-              --picture FILE         draws the run, .svg or .png
-              --list                 lists the faults
-              --judge FILE           judges the history of an earlier run again
-            """;
+    @Option(
+            names = "--brokers",
+            paramLabel = "HOST:PORT,..",
+            description = "uses these brokers instead, without faults")
+    private String brokerList = "";
 
-    private static final int PORT = 1883;
+    @Option(
+            names = "--command",
+            paramLabel = "COMMAND",
+            description = "starts the broker at --brokers in the foreground, so it can get faults")
+    String command = "";
 
-    /**
-     * Reads a command line.
-     *
-     * @param home of this program's distribution
-     * @throws CompareException if a word is unknown, or a value is none
-     */
-    static CheckOptions parse(List<String> command, Path home) throws CompareException {
-        List<String> words = new ArrayList<>(command);
-        Set<Takes> having = EnumSet.of(Takes.NOTHING);
-        for (Takes each : Takes.given()) {
-            if (each != Takes.NOTHING && words.remove(each.option())) {
-                having.add(each);
-            }
-        }
-        Path otherProgram = otherProgram(words);
-        if (otherProgram != null) {
-            having.add(Takes.PROGRAM);
-        }
-        boolean together = words.remove("--together");
-        boolean shared = !words.remove("--no-shared");
-        int nodes = (int) number(OptionWords.take(words, "--nodes", "3"), "--nodes");
-        List<InetSocketAddress> brokers = brokers(OptionWords.take(words, "--brokers", ""));
-        String start = OptionWords.take(words, "--command", "");
-        String faultsFrom = OptionWords.take(words, "--faults-from", "");
-        boolean disturbed = brokers.isEmpty() || !start.isEmpty();
-        Path program =
+    @Option(
+            names = "--faults-from",
+            paramLabel = "FILE",
+            description = {
+                "a file or pipe in which another program reports its faults:",
+                "\"begin NUMBER KIND WHAT\" and \"end NUMBER\"; the run ends with it"
+            })
+    String faultsFrom = "";
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "SECONDS",
+            description = "how long load and faults go on (${DEFAULT-VALUE})")
+    int seconds = 60;
+
+    @Option(names = "--seed", paramLabel = "NUMBER", description = "repeats the faults (random)")
+    long seed = ThreadLocalRandom.current().nextInt(1_000_000);
+
+    @Option(
+            names = "--faults",
+            paramLabel = "KINDS",
+            description = {
+                "by commas, or all, or none (kill,pause,restart);",
+                "some need --network, --disks, --clocks or --upgrade-to"
+            })
+    private String faultList = "";
+
+    @Option(names = "--together", description = "half of the time, two faults come at once")
+    boolean together;
+
+    @Option(names = "--network", description = "gives nodes a network that can be cut (root)")
+    private boolean network;
+
+    @Option(names = "--disks", description = "gives nodes disks that can fail (root)")
+    private boolean disks;
+
+    @Option(names = "--clocks", description = "gives nodes clocks that can be wrong")
+    private boolean clocks;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "MESSAGES",
+            description = "per second, of all publishers together (${DEFAULT-VALUE})")
+    long rate = 200;
+
+    @Option(
+            names = "--settle",
+            paramLabel = "SECONDS",
+            description = {
+                "time limit of each last step: traffic ends, retained messages",
+                "are read, the nodes drain (${DEFAULT-VALUE})"
+            })
+    int settleSeconds = 90;
+
+    @Option(names = "--no-shared", description = "the brokers have no shared subscriptions")
+    boolean noShared;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "configures nodes; repeatable")
+    List<String> settings = new ArrayList<>();
+
+    @Option(
+            names = "--carillon",
+            paramLabel = "PROGRAM",
+            description = "the program of the nodes (this build's)")
+    Path program;
+
+    @Option(
+            names = "--upgrade-to",
+            paramLabel = "PROGRAM",
+            description = {
+                "another release, to which the fault upgrade moves node after node;",
+                "that fault is then the default, and the run lasts until all have moved"
+            })
+    @Nullable Path otherProgram;
+
+    @Option(
+            names = "--work",
+            paramLabel = "FOLDER",
+            description = "for data, logs and the history (target/check)")
+    Path work;
+
+    @Option(names = "--json", paramLabel = "FILE", description = "writes the verdict as JSON too")
+    String json = "";
+
+    @Option(names = "--picture", paramLabel = "FILE", description = "draws the run, .svg or .png")
+    String picture = "";
+
+    /** Empty if this program starts the nodes. Set by {@link #validate}, as are the next two. */
+    final List<InetSocketAddress> brokers = new ArrayList<>();
+
+    /** What the nodes get, so that it can be made to fail. */
+    final Set<Takes> having = EnumSet.of(Takes.NOTHING);
+
+    List<FaultKind> faults = List.of();
+
+    /** Sets the defaults that depend on {@code home}, the folder of this distribution. */
+    CheckOptions(Path home) {
+        program =
                 home.resolve("../../../node/target/carillon/bin/carillon")
                         .toAbsolutePath()
                         .normalize();
-        List<String> settings = new ArrayList<>();
-        for (String each = OptionWords.take(words, "--set", ""); !each.isEmpty(); ) {
-            settings.add(each);
-            each = OptionWords.take(words, "--set", "");
-        }
-        String seed = OptionWords.take(words, "--seed", "");
-        CheckOptions options =
-                new CheckOptions(
-                        brokers.isEmpty() ? nodes : brokers.size(),
-                        brokers,
-                        start,
-                        faultsFrom,
-                        (int) number(OptionWords.take(words, "--seconds", "60"), "--seconds"),
-                        seed.isEmpty()
-                                ? ThreadLocalRandom.current().nextInt(1_000_000)
-                                : number(seed, "--seed"),
-                        faults(
-                                OptionWords.take(words, "--faults", disturbed ? "" : "none"),
-                                brokers.isEmpty() ? nodes : brokers.size(),
-                                brokers.isEmpty(),
-                                having),
-                        number(OptionWords.take(words, "--rate", "200"), "--rate"),
-                        (int) number(OptionWords.take(words, "--settle", "90"), "--settle"),
-                        having,
-                        together,
-                        shared,
-                        Path.of(OptionWords.take(words, "--carillon", program.toString())),
-                        otherProgram,
-                        Path.of(
-                                        OptionWords.take(
-                                                words,
-                                                "--work",
-                                                home.resolve("../check").toString()))
-                                .toAbsolutePath()
-                                .normalize(),
-                        List.copyOf(settings),
-                        OptionWords.take(words, "--json", ""),
-                        OptionWords.take(words, "--picture", ""));
-        if (!words.isEmpty()) {
-            throw new CompareException("unknown: " + words.getFirst() + "; --help tells more");
-        }
-        if (!disturbed && !options.faults().isEmpty()) {
-            throw new CompareException(
-                    "brokers that it has not started are not disturbed: --faults none, or"
-                            + " --command");
-        }
-        if (!start.isEmpty() && brokers.size() != 1) {
-            throw new CompareException("--command takes --brokers with the one that it starts");
-        }
-        if (!faultsFrom.isEmpty() && disturbed) {
-            throw new CompareException(
-                    "--faults-from takes --brokers that this program does not disturb itself");
-        }
-        if (!brokers.isEmpty() && otherProgram != null) {
-            throw new CompareException("--upgrade-to is for nodes that this program starts itself");
-        }
-        return options;
+        work = home.resolve("../check");
     }
 
-    /** Looked at now: a run would find out in its middle. */
-    private static @Nullable Path otherProgram(List<String> words) throws CompareException {
-        String name = Takes.PROGRAM.option();
-        String path = OptionWords.take(words, name, "");
-        if (!path.isEmpty() && !isProgram(Path.of(path))) {
-            throw new CompareException(
-                    name + " takes the program of a node, such as bin/carillon, not " + path);
+    /** Checks how the options go together, and derives the rest. Call it once, after parsing. */
+    void validate() throws CompareException {
+        work = work.toAbsolutePath().normalize();
+        for (String broker : brokerList.isEmpty() ? new String[0] : brokerList.split(",")) {
+            brokers.add(address(broker));
         }
-        return path.isEmpty() ? null : Path.of(path);
+        nodes = brokers.isEmpty() ? nodes : brokers.size();
+        if (network) {
+            having.add(Takes.NETWORK);
+        }
+        if (disks) {
+            having.add(Takes.DISKS);
+        }
+        if (clocks) {
+            having.add(Takes.CLOCKS);
+        }
+        if (otherProgram != null) {
+            // Checked now: a run would find out halfway through.
+            require(
+                    Files.isRegularFile(otherProgram) && Files.isExecutable(otherProgram),
+                    "--upgrade-to takes the program of a node, such as bin/carillon, not "
+                            + otherProgram);
+            require(brokers.isEmpty(), "--upgrade-to is for nodes that this program starts itself");
+            having.add(Takes.PROGRAM);
+        }
+        boolean ownsBrokers = brokers.isEmpty() || !command.isEmpty();
+        faults = parseFaults(faultList.isEmpty() && !ownsBrokers ? "none" : faultList);
+        require(
+                ownsBrokers || faults.isEmpty(),
+                "brokers that it has not started are not disturbed: --faults none, or --command");
+        require(
+                command.isEmpty() || brokers.size() == 1,
+                "--command takes --brokers with the one that it starts");
+        require(
+                faultsFrom.isEmpty() || !ownsBrokers,
+                "--faults-from takes --brokers that this program does not disturb itself");
+        require(
+                picture.isEmpty() || Drawing.canWrite(picture),
+                "--picture takes a name that ends with .svg or .png");
     }
 
-    private static boolean isProgram(Path path) {
-        return Files.isRegularFile(path) && Files.isExecutable(path);
+    private List<FaultKind> parseFaults(String text) throws CompareException {
+        return switch (text) {
+            case "none" -> List.of();
+            case "all" ->
+                    FaultKind.all(nodes, having).stream()
+                            .filter(kind -> brokers.isEmpty() || kind != FaultKind.GROW)
+                            .toList();
+            case "" ->
+                    otherProgram != null
+                            ? List.of(FaultKind.UPGRADE)
+                            : List.of(FaultKind.KILL, FaultKind.PAUSE, FaultKind.RESTART);
+            default -> {
+                List<FaultKind> kinds = new ArrayList<>();
+                for (String name : text.split(",")) {
+                    kinds.add(parseFault(name));
+                }
+                yield List.copyOf(kinds);
+            }
+        };
     }
 
-    private static List<FaultKind> faults(String text, int nodes, boolean own, Set<Takes> having)
-            throws CompareException {
-        switch (text) {
-            case "none" -> {
-                return List.of();
-            }
-            case "all" -> {
-                return FaultKind.all(nodes, having).stream()
-                        .filter(kind -> own || kind != FaultKind.GROW)
-                        .toList();
-            }
-            case "" -> {
-                return having.contains(Takes.PROGRAM)
-                        ? List.of(FaultKind.UPGRADE)
-                        : List.of(FaultKind.KILL, FaultKind.PAUSE, FaultKind.RESTART);
-            }
-            default -> {}
-        }
-        List<FaultKind> kinds = new ArrayList<>();
-        for (String word : text.split(",")) {
-            FaultKind kind =
-                    FaultKind.of(word)
-                            .orElseThrow(
-                                    () ->
-                                            new CompareException(
-                                                    "there is no fault '%s'; there are %s"
-                                                            .formatted(word, FaultKind.words())));
-            if (!kind.fits(nodes)) {
-                throw new CompareException(
-                        kind == FaultKind.GROW
-                                ? word + " takes --nodes 1"
-                                : word + " takes more nodes than " + nodes);
-            }
-            if (!having.contains(kind.takes())) {
-                throw new CompareException(word + " takes " + kind.takes().option());
-            }
-            kinds.add(kind);
-        }
-        return List.copyOf(kinds);
+    private FaultKind parseFault(String name) throws CompareException {
+        String unknown = "there is no fault '%s'; there are %s".formatted(name, FaultKind.words());
+        FaultKind kind = FaultKind.of(name).orElseThrow(() -> new CompareException(unknown));
+        String needed = kind == FaultKind.GROW ? "--nodes 1" : "more nodes than " + nodes;
+        require(kind.fits(nodes), name + " takes " + needed);
+        require(having.contains(kind.takes()), name + " takes " + kind.takes().option());
+        return kind;
     }
 
-    private static List<InetSocketAddress> brokers(String text) throws CompareException {
-        List<InetSocketAddress> brokers = new ArrayList<>();
-        for (String each : text.isEmpty() ? new String[0] : text.split(",")) {
-            int colon = each.lastIndexOf(':');
-            String host = colon < 0 ? each : each.substring(0, colon);
-            int port =
-                    colon < 0 ? PORT : (int) number(each.substring(colon + 1), "a broker's port");
-            brokers.add(new InetSocketAddress(host, port));
+    private static InetSocketAddress address(String broker) throws CompareException {
+        int colon = broker.lastIndexOf(':');
+        if (colon < 0) {
+            return new InetSocketAddress(broker, MQTT_PORT);
         }
-        return brokers;
-    }
-
-    private static long number(String text, String what) throws CompareException {
         try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            throw new CompareException(what + " takes a number, not '" + text + "'", e);
+            int port = Integer.parseInt(broker.substring(colon + 1));
+            return new InetSocketAddress(broker.substring(0, colon), port);
+        } catch (IllegalArgumentException e) {
+            throw new CompareException("--brokers takes HOST:PORT, not '" + broker + "'", e);
+        }
+    }
+
+    private static void require(boolean condition, String message) throws CompareException {
+        if (!condition) {
+            throw new CompareException(message);
         }
     }
 }

@@ -1,53 +1,57 @@
 package io.carillon.compare;
 
+import io.carillon.bench.cli.CommandLines;
 import io.carillon.bench.report.Machine;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.Callable;
 
 /** The program {@code compare}. */
-public final class CompareMain {
+@Command(
+        name = "compare",
+        description = "Compares Carillon with other brokers on this machine. A LIST has commas.",
+        footer =
+                "Ends with 0; with 1 where messages were lost, doubled or reordered by Carillon;"
+                        + " with 2 where nothing could be compared.",
+        abbreviateSynopsis = true,
+        sortOptions = false,
+        exitCodeOnExecutionException = CompareMain.FAILED)
+public final class CompareMain implements Callable<Integer> {
     private static final int GOOD = 0;
     private static final int FAULTS = 1;
-    private static final int FAILED = 2;
+    static final int FAILED = 2;
 
     /** The folder {@code benchmarks} of the project, told by the script that starts this. */
     private static final String FOLDER = "carillon.benchmarks";
 
-    private CompareMain() {}
+    @Mixin private final Options options = new Options();
 
-    public static void main(String[] words) throws InterruptedException {
-        System.exit(run(List.of(words)));
+    public static void main(String[] words) {
+        System.exit(CommandLines.create(new CompareMain()).execute(words));
     }
 
-    static int run(List<String> words) throws InterruptedException {
-        try {
-            if (words.contains("--help")) {
-                System.out.print(Options.HELP);
-                return GOOD;
-            }
-            if (words.contains("--list")) {
-                System.out.print(LoadCases.list(LoadCases.all(Options.parse(List.of()))));
-                return GOOD;
-            }
-            Options options = Options.parse(words);
-            return compare(options, Project.of(Path.of(System.getProperty(FOLDER, "benchmarks"))));
-        } catch (CompareException | IOException e) {
-            System.err.println("compare: " + e.getMessage());
-            return FAILED;
+    @Override
+    public Integer call() throws CompareException, IOException, InterruptedException {
+        if (options.list) {
+            System.out.print(LoadCases.list(LoadCases.all(new Options())));
+            return GOOD;
         }
-    }
-
-    private static int compare(Options options, Project project)
-            throws CompareException, IOException, InterruptedException {
+        options.validate();
+        Project project = Project.of(Path.of(System.getProperty(FOLDER, "benchmarks")));
         List<LoadCase> loads = LoadCases.of(options);
         String began = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         Files.createDirectories(project.work());
-        @Nullable Path folder = options.results();
+        @Nullable Path folder = options.results;
         ResultFiles files = ResultFiles.make(folder == null ? project.results() : folder);
         Recipes recipes = new Recipes(project, options);
         List<Broker> brokers = recipes.brokers();
@@ -59,7 +63,7 @@ public final class CompareMain {
         Generator generator =
                 new Generator(
                         project.generator(), project.work(), options.seconds(), options.warmup());
-        Results results = measure(options, brokers, generator, files, loads);
+        Results results = measure(brokers, generator, files, loads);
         ComparisonPage page =
                 new ComparisonPage(
                         options,
@@ -74,18 +78,14 @@ public final class CompareMain {
         return results.carillonFailed() ? FAULTS : GOOD;
     }
 
-    private static Results measure(
-            Options options,
-            List<Broker> brokers,
-            Generator generator,
-            ResultFiles files,
-            List<LoadCase> loads)
+    private Results measure(
+            List<Broker> brokers, Generator generator, ResultFiles files, List<LoadCase> loads)
             throws InterruptedException {
         try (Fleet fleet = new Fleet(brokers)) {
             // Ctrl-C leaves no broker behind.
             Thread end = new Thread(fleet::close, "end");
             Runtime.getRuntime().addShutdownHook(end);
-            return new Comparison(fleet, options.given(), generator, files.raw())
+            return new Comparison(fleet, options.given, generator, files.raw())
                     .run(loads, options.rounds());
         }
     }

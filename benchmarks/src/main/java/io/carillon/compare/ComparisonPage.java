@@ -1,6 +1,7 @@
 package io.carillon.compare;
 
 import io.carillon.bench.report.Machine;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,7 +27,7 @@ record ComparisonPage(
         page.append("<!-- Written by benchmarks/compare. -->\n").append(head()).append('\n');
         MarkdownTable who = new MarkdownTable(3, "broker", "version", "keeps messages");
         brokers.forEach(b -> who.row(List.of(b.name(), b.version(), b.storage())));
-        options.given().forEach(b -> who.row(List.of(b.name(), "–", "at " + b.address())));
+        options.given.forEach(b -> who.row(List.of(b.name(), "–", "at " + b.address())));
         page.append(who.text()).append('\n');
         missing.forEach((name, why) -> page.append(absent(name, why)));
         part(page, "At a glance", tables.glance());
@@ -51,7 +52,7 @@ record ComparisonPage(
                         options.rounds() == 1 ? "one round" : options.rounds() + " rounds",
                         options.seconds(),
                         options.warmup(),
-                        options.window());
+                        options.window);
     }
 
     private static String absent(String name, String why) {

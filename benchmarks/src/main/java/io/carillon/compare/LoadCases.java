@@ -38,7 +38,7 @@ final class LoadCases {
     }
 
     static List<LoadCase> all(Options options) {
-        return new LoadCases(options.window(), options.quick()).all();
+        return new LoadCases(options.window, options.quick).all();
     }
 
     /** The lines of {@code --list}. */

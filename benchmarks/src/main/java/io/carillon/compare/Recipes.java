@@ -1,6 +1,7 @@
 package io.carillon.compare;
 
 import io.carillon.config.Version;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -193,12 +194,12 @@ final class Recipes {
     }
 
     private Broker hiveMq() throws CompareException, InterruptedException {
-        List<String> command = new HiveMqLibrary(project.work(), options.hiveMqVersion()).command();
+        List<String> command = new HiveMqLibrary(project.work(), options.hiveMqVersion).command();
         BrokerFolder folder = folder("hivemq");
         folder.write("config.xml", HiveMqLibrary.CONFIGURATION);
         return new Broker(
                 "hivemq",
-                options.hiveMqVersion(),
+                options.hiveMqVersion,
                 "in memory",
                 folder.port(),
                 OptionalInt.of(folder.tlsPort()),

@@ -1,12 +1,7 @@
 package io.carillon.jmh;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import io.carillon.bench.cli.CommandLines;
+
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.profile.GCProfiler;
@@ -20,26 +15,53 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Unmatched;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
 /**
  * The program {@code carillon-jmh}: JMH with defaults of its own (one fork, nanoseconds of the
  * clock and of the processor and bytes allocated per operation), and {@code --table FILE} beside
  * JMH's options. Exits with 2 where the command line is wrong and with 1 where a benchmark failed.
  */
-public final class JmhMain {
-    private static final String TABLE = "--table";
+@Command(
+        name = "carillon-jmh",
+        description = "Measures single operations with JMH; -h lists the options of JMH.")
+public final class JmhMain implements Callable<Integer> {
     private static final int WARMUPS = 3;
     private static final int ITERATIONS = 5;
 
-    private JmhMain() {}
+    @Option(names = "--table", paramLabel = "FILE", description = "writes the results as Markdown")
+    private @Nullable Path table;
 
-    public static void main(String[] args) throws IOException {
+    @Unmatched private List<String> forJmh = new ArrayList<>();
+
+    private final List<String> args;
+
+    private JmhMain(String[] args) {
+        this.args = List.of(args);
+    }
+
+    public static void main(String[] args) {
         System.exit(run(args));
     }
 
-    static int run(String[] args) throws IOException {
-        List<String> forJmh = new ArrayList<>(List.of(args));
+    static int run(String[] args) {
+        return CommandLines.create(new JmhMain(args)).execute(args);
+    }
+
+    @Override
+    public Integer call() throws IOException {
         try {
-            Path table = table(forJmh);
             CommandLineOptions given = new CommandLineOptions(forJmh.toArray(String[]::new));
             if (asksOnly(given)) {
                 org.openjdk.jmh.Main.main(forJmh.toArray(String[]::new));
@@ -47,7 +69,7 @@ public final class JmhMain {
             }
             Collection<RunResult> results = new Runner(withDefaults(given)).run();
             if (table != null) {
-                ResultTable.of(results, List.of(args)).write(table);
+                ResultTable.of(results, args).write(table);
                 System.out.println("The table is in " + table);
             }
             return 0;
@@ -58,19 +80,6 @@ public final class JmhMain {
             System.err.println("carillon-jmh: " + e.getMessage());
             return 1;
         }
-    }
-
-    /** Takes our own option out of the arguments; null if it is not there. */
-    private static @Nullable Path table(List<String> args) throws CommandLineOptionException {
-        int at = args.indexOf(TABLE);
-        if (at < 0) {
-            return null;
-        }
-        if (at + 1 == args.size()) {
-            throw new CommandLineOptionException(TABLE + " wants a file");
-        }
-        args.remove(at);
-        return Path.of(args.remove(at));
     }
 
     private static boolean asksOnly(CommandLineOptions given) {

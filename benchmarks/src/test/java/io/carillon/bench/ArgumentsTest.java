@@ -6,22 +6,29 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.client.Protocol;
 import io.carillon.bench.scenario.Settings;
 import io.carillon.bench.transport.TlsSettings;
 import io.carillon.bench.transport.TransportSettings;
-import java.nio.file.Path;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import picocli.CommandLine.ParseResult;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 
 final class ArgumentsTest {
 
     @ParameterizedTest
-    @EnumSource(Command.class)
-    void everyCommandGoesWithoutOptions(Command command) throws UsageException {
+    @EnumSource(Subcommand.class)
+    void everyCommandGoesWithoutOptions(Subcommand command) throws UsageException {
         Settings settings = settings(command.word());
 
         assertEquals(List.of("127.0.0.1:1883"), addresses(settings));
@@ -98,22 +105,14 @@ final class ArgumentsTest {
             delimiter = '~',
             quoteCharacter = '"',
             value = {
-                " ~ a command is missing; --help lists them",
-                "pear ~ there is no command 'pear'; the nearest is pairs",
-                "pairs --windo 3 ~ '--windo' is no option of pairs; the nearest is --window",
-                "idle --conection 3 ~ '--conection' is no option of idle; the nearest is --connections",
-                "idle --qos 1 ~ '--qos' is no option of idle; the nearest is --tls",
-                "pairs --qos ~ --qos needs a value: 0|1|2",
                 "pairs --qos 3 ~ --qos takes a number from 0 to 2, not '3'",
                 "latency --rate 0 ~ --rate takes a number from 1 to 50000000, not '0'",
-                "single --window 2 ~ '--window' is no option of single; the nearest is --qos",
                 "pairs --payload 5 ~ --payload takes a number from 20 to 67108864, not '5'",
                 "offline --qos 0 ~ --qos takes a number from 1 to 2, not '0'",
                 "pairs --mqtt 4.0 ~ --mqtt is 3.1.1 or 5, not '4.0'",
                 "pairs --address x ~ --address takes HOST:PORT, for example 127.0.0.1:1883, not 'x'",
                 "pairs --address h:99999 ~ --address takes HOST:PORT, for example 127.0.0.1:1883, not 'h:99999'",
                 "pairs --broker-pid me ~ --broker-pid takes process ids, not 'me'",
-                "pairs --tls=yes ~ --tls takes no value",
                 "pairs --insecure ~ --insecure goes with --tls only",
                 "connect --resume ~ --resume goes with --tls only",
                 "pairs --tls --ca a --insecure ~ --ca says whom to trust and --insecure says anyone: only one of them can hold",
@@ -122,19 +121,52 @@ final class ArgumentsTest {
                 "pairs --ws-path /x ~ --ws-path goes with --ws only",
                 "pairs --ws --ws-path x ~ --ws-path begins with a slash, not 'x'",
                 "idle --connecting 0 ~ --connecting takes a number from 1 to 20000, not '0'",
-                "idle --keep 5 ~ '--keep' is no option of idle; the nearest is --key",
                 "pairs --count 5 --seconds 5 ~ --count goes without --seconds and --warmup",
             })
     void saysWhatIsWrongAndWhatWouldBeRight(String line, String message) {
-        String[] words = line == null ? new String[0] : line.split(" ");
-
-        UsageException e = assertThrows(UsageException.class, () -> settings(words));
+        UsageException e = assertThrows(UsageException.class, () -> settings(line.split(" ")));
 
         assertEquals(message, e.getMessage());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            value = {
+                "pear ~ Unmatched argument at index 0: 'pear'",
+                "pairs --windo 3 ~ Possible solutions: --window Try: carillon-bench pairs --help",
+                "idle --qos 1 ~ Unknown options: '--qos'",
+                "single --window 2 ~ Unknown options: '--window'",
+                "idle --keep 5 ~ Unknown options: '--keep'",
+                "pairs --qos ~ Missing required parameter for option '--qos' (0|1|2)",
+                "pairs --tls=false ~ option '--tls' should be specified without 'false' parameter",
+                "pairs --qos 3 ~ --qos takes a number from 0 to 2, not '3'",
+            })
+    void aWrongCommandLineEndsWithTwo(String line, String message) throws Exception {
+        String outcome = CommandFacts.outcome(line, BenchMain::run);
+
+        assertTrue(outcome.startsWith("2: carillon-bench: ") && outcome.contains(message), outcome);
+    }
+
+    @Test
+    void aCommandIsRequired() throws Exception {
+        assertEquals(
+                "2: carillon-bench: Missing required subcommand Try: carillon-bench --help",
+                CommandFacts.outcome("", _ -> BenchMain.run(List.of())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"@pom.xml", "--tls", "-x", "--", "pairs", "${sys:user.name}", "\"a b\""})
+    void takesAPasswordAsItIs(String password) throws UsageException {
+        assertEquals(password, settings("pairs", "--password", password).password());
+    }
+
     private static Settings settings(String... words) throws UsageException {
-        return SettingsReader.read(Arguments.parse(List.of(words)));
+        ParseResult parsed = BenchMain.commandLine().parseArgs(words).subcommand();
+        Subcommand command =
+                Subcommand.valueOf(words[0].toUpperCase(Locale.ROOT).replace('-', '_'));
+        return SettingsReader.read(new Arguments(command, parsed));
     }
 
     private static List<String> addresses(Settings settings) {

@@ -1,32 +1,27 @@
 package io.carillon.bench;
 
+import io.carillon.bench.cli.CommandFacts;
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
+
+import org.junit.jupiter.api.Test;
+
+import picocli.CommandLine;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 /** Scripts that call {@code carillon-bench} go on working. */
 final class ReleasedBenchTest {
     @Test
     void commandsAndOptionsAreKept() throws Exception {
-        List<String> facts =
-                new ArrayList<>(
-                        ProgramText.options("carillon-bench", Help.general(), Arguments::parse));
-        for (Command command : Command.values()) {
-            String program = "carillon-bench " + command.word();
-            for (Option option : command.options()) {
-                String value = option.isSwitch() ? "" : ": with a value";
-                String standard = command.standard(option);
-                facts.add(
-                        program
-                                + " "
-                                + option.flag()
-                                + value
-                                + (standard.isEmpty() ? "" : ", default " + standard));
-            }
-            String help = command.word() + " --help";
+        CommandLine program = BenchMain.commandLine();
+        List<String> facts = new ArrayList<>(CommandFacts.of("carillon-bench", program));
+        for (String command : program.getSubcommands().keySet()) {
+            CommandLine subcommand = program.getSubcommands().get(command);
+            facts.addAll(CommandFacts.of("carillon-bench " + command, subcommand));
+            String help = command + " --help";
             facts.add(ProgramText.end("carillon-bench", help, BenchMain::run));
         }
         for (String word : List.of("--help", "no-such-command")) {

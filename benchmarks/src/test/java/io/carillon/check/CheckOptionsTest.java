@@ -4,22 +4,88 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.bench.cli.CommandFacts;
+import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.compare.CompareException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 class CheckOptionsTest {
     private static final String PROGRAM = "src/main/dist/bin/carillon-check";
 
     private static CheckOptions parse(String... words) throws CompareException {
-        return CheckOptions.parse(List.of(words), Path.of("."));
+        CheckOptions options = new CheckOptions(Path.of("/p/benchmarks/target/carillon-bench"));
+        CommandLines.create(options).parseArgs(words);
+        options.validate();
+        return options;
+    }
+
+    @Test
+    void hasTheReleasedDefaults() throws CompareException {
+        CheckOptions options = parse();
+        assertEquals(3, options.nodes);
+        assertEquals(60, options.seconds);
+        assertEquals(200, options.rate);
+        assertEquals(90, options.settleSeconds);
+        assertEquals(List.of(FaultKind.KILL, FaultKind.PAUSE, FaultKind.RESTART), options.faults);
+        assertEquals(Path.of("/p/node/target/carillon/bin/carillon"), options.program);
+        assertEquals(Path.of("/p/benchmarks/target/check"), options.work);
+    }
+
+    @Test
+    void keepsEachSettingWhole() throws CompareException {
+        assertEquals(List.of("a=1,2", "b=@c"), parse("--set", "a=1,2", "--set", "b=@c").settings);
+    }
+
+    @Test
+    void aFaultNeedsWhatItBreaks() throws CompareException {
+        assertEquals(
+                List.of(FaultKind.LOSS, FaultKind.POWER, FaultKind.CLOCK_AHEAD),
+                parse("--faults", "loss,power,clock-ahead", "--network", "--disks", "--clocks")
+                        .faults);
+        refused("loss takes --network", "--faults", "loss", "--disks", "--clocks");
+        refused("power takes --disks", "--faults", "power", "--network", "--clocks");
+        refused("halves takes more nodes than 3", "--faults", "halves", "--network");
+        refused("grow takes --nodes 1", "--faults", "grow");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            value = {
+                "--node 3 ~ Possible solutions: --nodes",
+                "--seed x ~ option '--seed': 'x' is not a long Try: carillon-check --help",
+                "--faults fire ~ there is no fault 'fire'; there are kill,",
+                "--brokers 127.0.0.1:99999 ~ --brokers takes HOST:PORT, not '127.0.0.1:99999'",
+                "--picture run.gif ~ --picture takes a name that ends with .svg or .png",
+                "--judge history --json v.json ~ --judge goes without other options",
+                "--hours=1 ~ --results takes the name of a page that ends with .md",
+                "--hours 1 --nodes 3 ~ Unknown options: '--nodes'",
+                "--table a=v.json --hours 1 ~ --table goes without --hours",
+            })
+    void aWrongCommandLineEndsWithTwo(String line, String message) throws Exception {
+        String outcome = CommandFacts.outcome(line, CheckMain::run);
+
+        assertTrue(outcome.startsWith("2: carillon-check: ") && outcome.contains(message), outcome);
+    }
+
+    @Test
+    void theHelpHasTheOptionsOfLongRunsToo() throws Exception {
+        String outcome = CommandFacts.outcome("--help", CheckMain::run);
+
+        assertTrue(
+                outcome.contains("--nodes=NUMBER") && outcome.contains("--hours=HOURS"), outcome);
     }
 
     @Test
     void brokersThatRunAreNotDisturbed() throws CompareException {
-        assertEquals(List.of(), parse("--brokers", "127.0.0.1:1").faults());
+        assertEquals(List.of(), parse("--brokers", "127.0.0.1:1").faults);
         assertThrows(
                 CompareException.class,
                 () -> parse("--brokers", "127.0.0.1:1", "--faults", "kill"));
@@ -27,7 +93,7 @@ class CheckOptionsTest {
 
     @Test
     void whoDisturbsBrokersCanTellOfIt() throws CompareException {
-        assertEquals("f", parse("--brokers", "127.0.0.1:1", "--faults-from", "f").faultsFrom());
+        assertEquals("f", parse("--brokers", "127.0.0.1:1", "--faults-from", "f").faultsFrom);
         refused("takes --brokers", "--faults-from", "f");
         refused("takes --brokers", "--brokers", "a:1", "--command", "b", "--faults-from", "f");
     }
@@ -36,19 +102,19 @@ class CheckOptionsTest {
     void aBrokerThatACommandStartsIsDisturbedAsOneNode() throws CompareException {
         CheckOptions options =
                 parse("--brokers", "127.0.0.1:1", "--command", "b -c f", "--faults", "all");
-        assertEquals("b -c f", options.command());
-        assertTrue(options.faults().contains(FaultKind.KILL));
-        assertTrue(options.faults().stream().allMatch(kind -> kind.fits(1)));
+        assertEquals("b -c f", options.command);
+        assertTrue(options.faults.contains(FaultKind.KILL));
+        assertTrue(options.faults.stream().allMatch(kind -> kind.fits(1)));
     }
 
     @Test
     void anotherProgramIsForUpgradesThatAreAskedFor() throws CompareException {
         CheckOptions options = parse("--upgrade-to", PROGRAM);
-        assertEquals(List.of(FaultKind.UPGRADE), options.faults());
-        assertEquals(Path.of(PROGRAM), options.otherProgram());
+        assertEquals(List.of(FaultKind.UPGRADE), options.faults);
+        assertEquals(Path.of(PROGRAM), options.otherProgram);
         assertEquals(
-                parse("--faults", "all").faults(),
-                parse("--faults", "all", "--upgrade-to", PROGRAM).faults());
+                parse("--faults", "all").faults,
+                parse("--faults", "all", "--upgrade-to", PROGRAM).faults);
         refused("upgrade takes --upgrade-to", "--faults", "kill,upgrade");
         refused("not no/such/program", "--upgrade-to", "no/such/program");
         refused("starts itself", "--upgrade-to", PROGRAM, "--brokers", "127.0.0.1:1");

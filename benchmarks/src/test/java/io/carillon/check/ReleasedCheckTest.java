@@ -1,13 +1,19 @@
 package io.carillon.check;
 
+import io.carillon.bench.cli.CommandFacts;
+import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.campaign.CampaignMain;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
+
+import org.junit.jupiter.api.Test;
+
+import picocli.CommandLine;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 /** Scripts that call {@code carillon-check} go on working. */
 final class ReleasedCheckTest {
@@ -15,18 +21,14 @@ final class ReleasedCheckTest {
 
     @Test
     void optionsAreKept() throws Exception {
-        List<String> facts =
-                new ArrayList<>(
-                        ProgramText.options(
-                                "carillon-check",
-                                CheckOptions.HELP,
-                                words -> CheckOptions.parse(words, HOME)));
-        // None of these begins a round: what is missing is told first.
-        facts.addAll(
-                ProgramText.options(
-                        "carillon-check, for hours:",
-                        CampaignMain.HELP,
-                        words -> CampaignMain.run(words, HOME)));
+        CommandLine single = CommandLines.create(new CheckMain(HOME));
+        List<String> facts = new ArrayList<>(CommandFacts.of("carillon-check", single));
+        CommandLine campaign = CommandLines.create(new CampaignMain(HOME));
+        for (String fact : CommandFacts.of("carillon-check, for hours:", campaign)) {
+            facts.add(fact);
+            // The list has these three by their name alone, too.
+            facts.add(fact.replaceFirst("(--rate|--settle|--carillon): with a value", "$1"));
+        }
         for (FaultKind kind : FaultKind.values()) {
             facts.add("carillon-check --faults takes: " + kind.word());
         }

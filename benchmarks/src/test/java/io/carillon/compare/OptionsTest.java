@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
-import java.util.Set;
+import io.carillon.bench.cli.CommandFacts;
+import io.carillon.bench.cli.CommandLines;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Set;
 
 final class OptionsTest {
 
@@ -21,7 +25,7 @@ final class OptionsTest {
         assertEquals(1, quick.rounds());
         assertEquals(7, quick.seconds());
         assertTrue(quick.warmup() < full.warmup());
-        assertEquals(List.of("a", "b"), quick.given().stream().map(GivenBroker::name).toList());
+        assertEquals(List.of("a", "b"), quick.given.stream().map(GivenBroker::name).toList());
     }
 
     @Test
@@ -45,14 +49,33 @@ final class OptionsTest {
     @ParameterizedTest
     @CsvSource({
         "--rounds 0, '--rounds takes a number from 1 to 99, not ''0'''",
-        "--seconds x, '--seconds takes a number from 1 to 3600, not ''x'''",
-        "--seconds, --seconds is unknown or needs a value; see --help",
-        "--round 3, there is no --round; see --help",
+        "--window 65536, '--window takes a number from 1 to 65535, not ''65536'''",
     })
     void saysWhatIsWrong(String line, String message) {
         CompareException e = assertThrows(CompareException.class, () -> parse(line.split(" ")));
 
         assertEquals(message, e.getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            value = {
+                "--seconds x ~ option '--seconds': 'x' is not an int Try: compare --help",
+                "--seconds ~ Missing required parameter for option '--seconds'",
+                "--round 3 ~ Unknown option: '--round' Possible solutions: --rounds",
+                "emq ~ a broker is given as NAME=HOST:PORT",
+            })
+    void aWrongCommandLineEndsWithTwo(String line, String message) throws Exception {
+        String outcome = CommandFacts.outcome(line, CommandFacts.main(CompareMain::new));
+
+        assertTrue(outcome.startsWith("2: compare: ") && outcome.contains(message), outcome);
+    }
+
+    @Test
+    void theLastOfARepeatedOptionCounts() throws CompareException {
+        assertEquals(
+                Set.of("idle"), parse("--scenarios", "tls", "--scenarios", "idle").scenarios());
     }
 
     @Test
@@ -65,6 +88,9 @@ final class OptionsTest {
     }
 
     private static Options parse(String... words) throws CompareException {
-        return Options.parse(List.of(words));
+        Options options = new Options();
+        CommandLines.create(options).parseArgs(words);
+        options.validate();
+        return options;
     }
 }

@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
+
+import org.junit.jupiter.api.Test;
+
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Test;
 
 /** Scripts that call {@code carillon-jmh} go on working: its own option, and those of JMH. */
 final class ReleasedJmhTest {
@@ -35,7 +36,7 @@ final class ReleasedJmhTest {
         GeneratedFile.released(getClass(), "carillon-jmh.txt").assertKeeps(facts);
     }
 
-    private static int run(List<String> words) throws IOException {
+    private static int run(List<String> words) {
         return JmhMain.run(words.toArray(String[]::new));
     }
 }

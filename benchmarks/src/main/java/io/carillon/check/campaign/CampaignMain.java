@@ -4,71 +4,136 @@ import io.carillon.bench.report.Machine;
 import io.carillon.check.nemesis.FaultKind.Takes;
 import io.carillon.compare.CompareException;
 import io.carillon.nodes.ClockTrial;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
-/** The program {@code carillon-check} where it runs for hours, or adds up what came of that. */
-public final class CampaignMain {
-    public static final String HELP =
-            """
-
-            carillon-check --hours HOURS --results PAGE.md [OPTION]...
-            carillon-check --add FIGURES.json,.. --results PAGE.md
-            carillon-check --table NAME=VERDICT.json,..
-
-            Runs round after round on nodes of its own: one, three or five, each round with its own
-            settings and faults. After each the figures of all are written, as Markdown and as JSON
-            beside it. What is known of a round is kept if not all was good in it.
-
-              --hours HOURS          begins rounds for so long; each takes some minutes
-              --seed NUMBER          the same seed draws the same rounds; else by chance
-              --first NUMBER         the round to begin with (1)
-              --add FILES            figures of earlier campaigns, by commas, are added
-              --plain                without root and libfaketime: no faults of the network,
-                                     of disks and of clocks
-              --work FOLDER          where rounds keep what is theirs (target/campaign)
-              --rate, --settle, --carillon   as above
-              --table VERDICTS       prints verdicts (--json) on several brokers side by side
-            """;
-
-    private static final String TABLE = "--table";
+/** Runs {@code carillon-check} round after round for hours, or adds up the figures of such runs. */
+@Command(
+        name = "carillon-check",
+        customSynopsis = {
+            "carillon-check --hours HOURS --results PAGE.md [OPTIONS]",
+            "       carillon-check --add FIGURES.json,.. --results PAGE.md",
+            "       carillon-check --table NAME=VERDICT.json,.."
+        },
+        description = {
+            "Runs round after round on one, three or five nodes, each with its own settings and faults.",
+            "Writes the totals after each round, and keeps the files of a round that was not good."
+        },
+        sortOptions = false,
+        exitCodeOnExecutionException = CampaignMain.NOT_DECIDED)
+public final class CampaignMain implements Callable<Integer> {
     private static final int KEPT = 0;
     private static final int BROKEN = 1;
-    private static final int NOT_DECIDED = 2;
+    static final int NOT_DECIDED = 2;
     private static final double NANOS_PER_HOUR = 3_600e9;
+    private static final String PAGE = ".md";
 
-    private CampaignMain() {}
+    @Option(names = "--hours", paramLabel = "HOURS", description = "starts rounds for this long")
+    private double hours;
 
-    /** True if these words are for it. */
-    public static boolean wants(List<String> words) {
-        return words.contains("--hours") || words.contains("--add") || words.contains(TABLE);
+    @Option(
+            names = "--results",
+            paramLabel = "PAGE.md",
+            description = "for the totals; JSON goes beside it")
+    private String results = "";
+
+    @Option(names = "--seed", paramLabel = "NUMBER", description = "repeats the rounds (random)")
+    private long seed = ThreadLocalRandom.current().nextInt(1_000_000);
+
+    @Option(
+            names = "--first",
+            paramLabel = "NUMBER",
+            description = "the round to begin with (${DEFAULT-VALUE})")
+    private int first = 1;
+
+    @Option(names = "--add", paramLabel = "FILES", description = "adds earlier figures, by commas")
+    private String add = "";
+
+    @Option(
+            names = "--plain",
+            description = "no network, disk or clock faults: needs no root or libfaketime")
+    private boolean plain;
+
+    @Option(
+            names = "--work",
+            paramLabel = "FOLDER",
+            description = "for the files of rounds (target/campaign)")
+    private Path work;
+
+    @Option(
+            names = "--table",
+            paramLabel = "VERDICTS",
+            description = "prints verdicts (--json) side by side")
+    private @Nullable String table;
+
+    private final Path home;
+    private final List<String> roundOptions = new ArrayList<>();
+
+    /** Creates the command of the distribution in the folder {@code home}. */
+    public CampaignMain(Path home) {
+        this.home = home;
+        this.work = home.resolve("../campaign");
     }
 
-    /**
-     * Does what they say.
-     *
-     * @param home of this program's distribution
-     * @return how the program is to end
-     */
-    public static int run(List<String> words, Path home)
-            throws CompareException, InterruptedException {
-        if (words.size() == 2 && words.getFirst().equals(TABLE)) {
-            System.out.print(SideBySide.of(words.getLast()));
+    /** True if these arguments are for this command and not for a single run. */
+    public static boolean handles(List<String> arguments) {
+        return arguments.stream().anyMatch(each -> each.matches("--(hours|add|table)(=.*)?"));
+    }
+
+    @Option(names = "--rate", paramLabel = "MESSAGES", description = "as for a single run")
+    void setRate(long rate) {
+        roundOptions.addAll(List.of("--rate", Long.toString(rate)));
+    }
+
+    @Option(names = "--settle", paramLabel = "SECONDS", description = "as for a single run")
+    void setSettle(int seconds) {
+        roundOptions.addAll(List.of("--settle", Integer.toString(seconds)));
+    }
+
+    @Option(names = "--carillon", paramLabel = "PROGRAM", description = "as for a single run")
+    void setCarillon(String program) {
+        roundOptions.addAll(List.of("--carillon", program));
+    }
+
+    @Override
+    public Integer call() throws CompareException, InterruptedException {
+        if (table != null) {
+            if (hours > 0 || !add.isEmpty() || !results.isEmpty()) {
+                throw new CompareException("--table goes without --hours, --add and --results");
+            }
+            System.out.print(SideBySide.of(table));
             return KEPT;
         }
-        CampaignOptions options = CampaignOptions.parse(words, home);
-        Figures figures = Figures.NONE;
-        for (Path file : options.add()) {
-            figures = figures.plus(FiguresFile.read(file));
+        if (!results.endsWith(PAGE)) {
+            throw new CompareException("--results takes the name of a page that ends with " + PAGE);
         }
-        write(options, figures);
-        if (options.hours() > 0) {
-            figures = campaign(asThisMachineCan(options), home, figures);
+        work = work.toAbsolutePath().normalize();
+        Figures figures = Figures.NONE;
+        for (String file : add.split(",")) {
+            if (!file.isEmpty()) {
+                figures = figures.plus(FiguresFile.read(Path.of(file)));
+            }
+        }
+        write(figures);
+        if (hours > 0) {
+            figures = runRounds(figures);
         }
         if (figures.broken() > 0) {
             return BROKEN;
@@ -76,57 +141,54 @@ public final class CampaignMain {
         return figures.undecided() > 0 ? NOT_DECIDED : KEPT;
     }
 
-    private static Figures campaign(CampaignOptions options, Path home, Figures before)
-            throws CompareException, InterruptedException {
-        Rounds rounds = new Rounds(options.seed(), options.takes(), options.ofRounds());
+    private Figures runRounds(Figures before) throws CompareException, InterruptedException {
+        Set<Takes> having = plain ? EnumSet.of(Takes.NOTHING) : availableOnThisMachine();
+        List<String> flags =
+                having.stream().filter(each -> each != Takes.NOTHING).map(Takes::option).toList();
+        List<String> options = Stream.concat(flags.stream(), roundOptions.stream()).toList();
         Path checker = home.resolve("bin/carillon-check").toAbsolutePath().normalize();
         Campaign campaign =
                 new Campaign(
-                        rounds,
-                        new RoundProcess(checker, options.work()),
-                        so -> write(options, so),
+                        new Rounds(seed, having, options),
+                        new RoundProcess(checker, work),
+                        this::write,
                         System::nanoTime);
-        long nanos = (long) (options.hours() * NANOS_PER_HOUR);
-        return campaign.run(before.plus(begun(options)), options.first(), nanos);
+        Figures begun = before.plus(Figures.NONE.campaign(describe(flags)));
+        return campaign.run(begun, first, (long) (hours * NANOS_PER_HOUR));
     }
 
-    private static CampaignOptions asThisMachineCan(CampaignOptions options)
-            throws InterruptedException {
-        if (!options.takes().contains(Takes.CLOCKS)) {
-            return options;
-        }
+    private Set<Takes> availableOnThisMachine() throws InterruptedException {
+        Set<Takes> available = Takes.given();
         try {
-            ClockTrial.run(options.work().resolve("clock-trial"));
-            return options;
+            ClockTrial.run(work.resolve("clock-trial"));
         } catch (CompareException e) {
             System.err.println("carillon-check: no clock will be wrong, as " + e.getMessage());
-            return options.withoutClocks();
+            available.remove(Takes.CLOCKS);
         }
+        return available;
     }
 
-    private static Figures begun(CampaignOptions options) {
+    private String describe(List<String> flags) {
         Machine machine = Machine.here();
-        String having = String.join(" ", options.having());
-        String words =
-                String.format(
-                        Locale.ROOT,
-                        "seed %d from round %d (%s), begun %s on %d cores of %s",
-                        options.seed(),
-                        options.first(),
-                        having.isEmpty() ? "--plain" : having,
-                        Instant.now().truncatedTo(ChronoUnit.MINUTES),
-                        machine.cores(),
-                        machine.processor());
-        return Figures.NONE.campaign(words);
+        return String.format(
+                Locale.ROOT,
+                "seed %d from round %d (%s), begun %s on %d cores of %s",
+                seed,
+                first,
+                flags.isEmpty() ? "--plain" : String.join(" ", flags),
+                Instant.now().truncatedTo(ChronoUnit.MINUTES),
+                machine.cores(),
+                machine.processor());
     }
 
-    private static void write(CampaignOptions options, Figures figures) throws CompareException {
+    private void write(Figures figures) throws CompareException {
+        String json = results.substring(0, results.length() - PAGE.length()) + ".json";
         try {
-            Files.createDirectories(options.work());
-            Files.writeString(options.results(), Page.of(figures));
-            Files.writeString(options.json(), FiguresFile.json(figures));
+            Files.createDirectories(work);
+            Files.writeString(Path.of(results), Page.of(figures));
+            Files.writeString(Path.of(json), FiguresFile.json(figures));
         } catch (IOException e) {
-            throw new CompareException(options.results() + " cannot be written: " + e, e);
+            throw new CompareException(results + " cannot be written: " + e, e);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.carillon.bench.scenario.OnlineScenario;
 import io.carillon.bench.scenario.RetainedScenario;
 import io.carillon.bench.scenario.Scenario;
 import io.carillon.bench.scenario.WildcardsScenario;
+
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** A command of the program: a scenario with the options that it knows. */
-enum Command {
+enum Subcommand {
     PAIRS("publishers and subscribers in pairs, each on a topic of its own"),
     FAN_OUT("few publishers, many subscribers to one topic"),
     FAN_IN("many publishers, few subscribers that take all topics by a wildcard"),
@@ -29,13 +30,13 @@ enum Command {
     OFFLINE("durable sessions that are away while --count messages each are published"),
     RETAINED("--count retained messages per publisher: set, got by a wildcard, cleared");
 
-    private static final Set<Command> PUBLISHER_GROUPS = EnumSet.of(FAN_OUT, FAN_IN, SHARED);
-    private static final Set<Command> ONLINE =
+    private static final Set<Subcommand> PUBLISHER_GROUPS = EnumSet.of(FAN_OUT, FAN_IN, SHARED);
+    private static final Set<Subcommand> ONLINE =
             EnumSet.of(PAIRS, FAN_OUT, FAN_IN, SINGLE, SHARED, WILDCARDS, LATENCY, MIXED);
 
     private final String meaning;
 
-    Command(String meaning) {
+    Subcommand(String meaning) {
         this.meaning = meaning;
     }
 
@@ -71,29 +72,30 @@ enum Command {
     }
 
     /** The value of an option that was left out. */
-    String standard(Option option) {
+    String defaultValue(Option option) {
         return switch (option) {
-            case SUBSCRIBERS -> this == FAN_OUT ? "1000" : this == MIXED ? "50" : option.standard();
+            case SUBSCRIBERS ->
+                    this == FAN_OUT ? "1000" : this == MIXED ? "50" : option.defaultValue();
             case PUBLISHERS ->
                     switch (this) {
                         case FAN_IN -> "1000";
                         case SHARED -> "20";
                         case MIXED -> "5";
-                        default -> option.standard();
+                        default -> option.defaultValue();
                     };
             case PAIRS ->
                     switch (this) {
                         case SINGLE -> "200";
                         case LATENCY -> "50";
                         case MIXED -> "10";
-                        default -> option.standard();
+                        default -> option.defaultValue();
                     };
-            case WINDOW -> this == SINGLE ? "1" : this == LATENCY ? "200" : option.standard();
-            case RATE -> this == LATENCY ? "4000" : this == MIXED ? "5000" : option.standard();
-            case CONNECTIONS -> this == IDLE ? option.standard() : "20";
-            case QOS -> countsOnly() ? "1" : option.standard();
-            case COUNT -> countsOnly() ? "1000" : option.standard();
-            default -> option.standard();
+            case WINDOW -> this == SINGLE ? "1" : this == LATENCY ? "200" : option.defaultValue();
+            case RATE -> this == LATENCY ? "4000" : this == MIXED ? "5000" : option.defaultValue();
+            case CONNECTIONS -> this == IDLE ? option.defaultValue() : "20";
+            case QOS -> countsOnly() ? "1" : option.defaultValue();
+            case COUNT -> countsOnly() ? "1000" : option.defaultValue();
+            default -> option.defaultValue();
         };
     }
 

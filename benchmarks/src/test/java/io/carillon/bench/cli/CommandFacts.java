@@ -1,0 +1,51 @@
+package io.carillon.bench.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.carillon.generated.ProgramText;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Describes and runs commands for the tests of command lines. */
+public final class CommandFacts {
+    private static final Pattern EXIT_CODES = Pattern.compile("Ends with [^.]*");
+
+    private CommandFacts() {}
+
+    /** Its options and what its help says of exit codes, as lines of a released list. */
+    public static List<String> of(String program, CommandLine command) {
+        List<String> facts = new ArrayList<>();
+        for (OptionSpec option : command.getCommandSpec().options()) {
+            if (!option.usageHelp()) {
+                String value = option.arity().max() > 0 ? ": with a value" : "";
+                String fallback =
+                        option.defaultValue() == null ? "" : ", default " + option.defaultValue();
+                facts.add(program + " " + option.longestName() + value + fallback);
+            }
+        }
+        EXIT_CODES
+                .matcher(command.getUsageMessage(CommandLine.Help.Ansi.OFF))
+                .results()
+                .forEach(each -> facts.add(program + ": " + each.group().replaceAll("\\s+", " ")));
+        return facts;
+    }
+
+    /** Runs a new instance of a command each time, as a program does. */
+    public static ProgramText.Main main(Supplier<Object> command) {
+        return words -> CommandLines.create(command.get()).execute(words.toArray(String[]::new));
+    }
+
+    /** Runs a program: its exit code, a colon, and what it printed, on one line. */
+    public static String outcome(String words, ProgramText.Main main) throws Exception {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        int exit = ProgramText.run(words, main, output);
+        return exit + ": " + output.toString(UTF_8).strip().replaceAll("\\s+", " ");
+    }
+}
