@@ -3,6 +3,7 @@ package io.carillon.bench.picture;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
+import java.awt.FontMetrics;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.geom.Path2D;
@@ -10,6 +11,7 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+
 import javax.imageio.ImageIO;
 
 /** Drawings as PNG, two pixels for one, on a machine without a screen. */
@@ -32,20 +34,16 @@ final class Png {
                     RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
             graphics.setRenderingHint(
                     RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
-            drawing.marks().forEach(mark -> draw(graphics, mark));
-        } catch (InternalError | UnsatisfiedLinkError | NoClassDefFoundError e) {
-            // Java draws letters by means of the system.
-            throw new IOException(
-                    "this machine cannot draw letters for a PNG (it needs the packages fontconfig"
-                            + " and a font); an .svg needs neither",
-                    e);
+            for (Mark mark : drawing.marks()) {
+                draw(graphics, mark);
+            }
         } finally {
             graphics.dispose();
         }
         ImageIO.write(image, "png", file.toFile());
     }
 
-    private static void draw(Graphics2D graphics, Mark mark) {
+    private static void draw(Graphics2D graphics, Mark mark) throws IOException {
         switch (mark) {
             case Mark.Line line -> {
                 graphics.setColor(color(line.ink(), line.opacity()));
@@ -62,8 +60,7 @@ final class Png {
             }
             case Mark.Label label -> {
                 graphics.setColor(color(label.ink(), 1));
-                graphics.setFont(new Font(Font.SANS_SERIF, Font.PLAIN, (int) label.size()));
-                int width = graphics.getFontMetrics().stringWidth(label.words());
+                int width = selectFont(graphics, label).stringWidth(label.words());
                 double shift =
                         switch (label.anchor()) {
                             case START -> 0;
@@ -72,6 +69,20 @@ final class Png {
                         };
                 graphics.drawString(label.words(), (float) (label.x() - shift), (float) label.y());
             }
+        }
+    }
+
+    private static FontMetrics selectFont(Graphics2D graphics, Mark.Label label)
+            throws IOException {
+        try {
+            graphics.setFont(new Font(Font.SANS_SERIF, Font.PLAIN, (int) label.size()));
+            return graphics.getFontMetrics();
+        } catch (RuntimeException | InternalError | LinkageError e) {
+            // The JDK has no exception type for missing fonts or font libraries.
+            throw new IOException(
+                    "this machine cannot draw letters for a PNG (it needs the packages fontconfig"
+                            + " and a font); an .svg needs neither",
+                    e);
         }
     }
 

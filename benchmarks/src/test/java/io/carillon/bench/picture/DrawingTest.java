@@ -5,19 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.bench.picture.LineChart.Series;
 import io.carillon.bench.picture.Mark.Anchor;
 import io.carillon.bench.picture.Mark.Point;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
+
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+
 import javax.imageio.ImageIO;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.w3c.dom.Document;
 
 final class DrawingTest {
     private static final Drawing DRAWING =
@@ -47,12 +54,59 @@ final class DrawingTest {
     void isAPngOfTwiceTheSizeWithoutAGroundOfItsOwn() throws IOException {
         Path file = folder.resolve("drawing.png");
 
-        DRAWING.write(file);
+        // Without text, so that it needs no font.
+        new Drawing(100, 50, List.of(Mark.box(10, 10, 40, 20, Ink.BLUE))).write(file);
 
         BufferedImage png = ImageIO.read(file.toFile());
         assertEquals(200, png.getWidth());
         assertEquals(0xff000000 | Ink.BLUE.rgb(), png.getRGB(40, 40));
         assertEquals(0, png.getRGB(198, 2));
+    }
+
+    /** Needs Debian's packages fontconfig and fonts-dejavu-core. */
+    @Test
+    @Tag("programs")
+    void drawsTextIntoAPng() throws IOException {
+        Path file = folder.resolve("drawing.png");
+
+        DRAWING.write(file);
+
+        int[] aroundLabel = ImageIO.read(file.toFile()).getRGB(100, 70, 80, 24, null, 0, 80);
+        assertTrue(Arrays.stream(aroundLabel).anyMatch(pixel -> pixel != 0));
+    }
+
+    /** Needs a JDK that finds its fonts by fontconfig, as on Linux. */
+    @Test
+    @Tag("programs")
+    void withoutFontsWritesAnSvgAndSaysWhatAPngNeeds() throws Exception {
+        ProcessBuilder java =
+                new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Duser.home=" + folder,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        WriteBoth.class.getName());
+        Path noFonts = Files.writeString(folder.resolve("fonts.conf"), "<fontconfig/>");
+        java.environment().put("FONTCONFIG_FILE", noFonts.toString());
+
+        Process process = java.directory(folder.toFile()).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+        assertEquals(0, process.waitFor(), output);
+        assertTrue(output.contains("it needs the packages fontconfig and a font"), output);
+        assertTrue(Files.readString(folder.resolve("drawing.svg")).contains("a &lt; b"));
+    }
+
+    /** A JVM loads its fonts once, so the test without any needs a process of its own. */
+    static final class WriteBoth {
+        public static void main(String[] arguments) throws IOException {
+            DRAWING.write(Path.of("drawing.svg"));
+            try {
+                DRAWING.write(Path.of("drawing.png"));
+            } catch (IOException e) {
+                System.out.println(e.getMessage());
+            }
+        }
     }
 
     @Test
