@@ -5,19 +5,19 @@ import io.carillon.check.history.HistoryFile;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
 import io.carillon.check.load.Brokers;
+import io.carillon.check.load.ClientPlan;
 import io.carillon.check.load.ClientPlans;
 import io.carillon.check.load.Drain;
 import io.carillon.check.load.Load;
-import io.carillon.check.load.Plan;
-import io.carillon.check.load.Stage;
-import io.carillon.check.load.Witness;
-import io.carillon.check.nemesis.FaultKind.Takes;
-import io.carillon.check.nemesis.GivenBroker;
+import io.carillon.check.load.LoadContext;
+import io.carillon.check.load.RetainedProbe;
+import io.carillon.check.nemesis.CommandTarget;
+import io.carillon.check.nemesis.ExternalFaults;
+import io.carillon.check.nemesis.FaultKind.Requirement;
+import io.carillon.check.nemesis.FaultTarget;
 import io.carillon.check.nemesis.Nemesis;
-import io.carillon.check.nemesis.OwnNodes;
+import io.carillon.check.nemesis.NodesTarget;
 import io.carillon.check.nemesis.Schedule;
-import io.carillon.check.nemesis.Site;
-import io.carillon.check.nemesis.ToldFaults;
 import io.carillon.compare.CompareException;
 import io.carillon.nodes.CommandNode;
 import io.carillon.nodes.Host;
@@ -25,7 +25,7 @@ import io.carillon.nodes.Lan;
 import io.carillon.nodes.Leftovers;
 import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
-import io.carillon.nodes.Nodes.Blueprint;
+import io.carillon.nodes.Nodes.NodeSpec;
 
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +77,7 @@ final class Check {
                 given();
             } else if (!options.brokers.isEmpty()) {
                 load(new Brokers(options.brokers), null);
-            } else if (options.having.contains(Takes.NETWORK)) {
+            } else if (options.enabled.contains(Requirement.NETWORK)) {
                 try (Lan lan = Lan.of(hosts)) {
                     nodes(lan.hosts(), lan);
                 }
@@ -96,7 +96,7 @@ final class Check {
             say("starts " + options.command);
             broker.launch();
             broker.awaitReady();
-            load(new Brokers(options.brokers), new GivenBroker(broker));
+            load(new Brokers(options.brokers), new CommandTarget(broker));
         }
     }
 
@@ -106,40 +106,40 @@ final class Check {
         // In a network of their own the clients come from another host.
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
         settings.addAll(options.settings);
-        Blueprint blueprint =
-                new Blueprint(
+        NodeSpec spec =
+                new NodeSpec(
                         options.program,
                         folder,
-                        options.having.contains(Takes.DISKS),
-                        options.having.contains(Takes.CLOCKS),
+                        options.enabled.contains(Requirement.DISKS),
+                        options.enabled.contains(Requirement.CLOCKS),
                         settings);
-        try (Nodes nodes = Nodes.of(blueprint, hosts.subList(0, options.nodes))) {
+        try (Nodes nodes = Nodes.of(spec, hosts.subList(0, options.nodes))) {
             say("starts " + nodes);
             nodes.start();
             own = nodes;
             Brokers brokers = new Brokers(nodes.all().stream().map(Node::mqtt).toList());
             List<Host> spares = hosts.subList(options.nodes, hosts.size());
-            Site site = new OwnNodes(nodes, lan, spares, brokers, options.otherProgram);
-            load(brokers, site);
+            FaultTarget target = new NodesTarget(nodes, lan, spares, brokers, options.otherProgram);
+            load(brokers, target);
         }
     }
 
-    private void load(Brokers brokers, @Nullable Site site)
+    private void load(Brokers brokers, @Nullable FaultTarget target)
             throws CompareException, IOException, InterruptedException {
-        List<Plan> plans = ClientPlans.of(run, (double) options.rate, !options.noShared);
+        List<ClientPlan> plans = ClientPlans.of(run, (double) options.rate, !options.noShared);
         try (HistoryFile file = new HistoryFile(history);
-                Stage stage =
-                        new Stage(
+                LoadContext context =
+                        new LoadContext(
                                 run,
                                 brokers,
                                 file.andThen(new Progress(Check::say)),
                                 expiryMillis());
                 ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor()) {
-            Holdings holdings = own == null ? null : new Holdings(own, stage);
-            if (holdings != null) {
-                holdings.before();
+            ResourceUsage usage = own == null ? null : new ResourceUsage(own, context);
+            if (usage != null) {
+                usage.before();
             }
-            Load load = new Load(stage, plans, options.seed);
+            Load load = new Load(context, plans, options.seed);
             if (!load.gather(GATHER_MILLIS_MAX)) {
                 throw new CompareException(
                         "not all clients are let in and granted what they ask for: "
@@ -147,34 +147,35 @@ final class Check {
             }
             say("%d clients on %d nodes".formatted(plans.size(), options.nodes));
             clock.scheduleAtFixedRate(
-                    () -> say(Progress.counts(stage)),
+                    () -> say(Progress.counts(context)),
                     PROGRESS_SECONDS,
                     PROGRESS_SECONDS,
                     TimeUnit.SECONDS);
             load.storm();
-            rage(stage, site);
+            rage(context, target);
             say("waits until all is quiet");
             long settleMillis = TimeUnit.SECONDS.toMillis(options.settleSeconds);
             if (!load.settle(settleMillis)) {
                 say("it is not quiet; these wait: " + load.waiting());
             }
-            if (!Witness.all(stage, plans, settleMillis)) {
+            if (!RetainedProbe.all(context, plans, settleMillis)) {
                 say("not all nodes tell their retained messages");
             }
             load.end();
-            if (holdings != null) {
-                drain(stage, plans, holdings, settleMillis);
+            if (usage != null) {
+                drain(context, plans, usage, settleMillis);
             }
             clock.shutdownNow();
         }
     }
 
-    private static void drain(Stage stage, List<Plan> plans, Holdings holdings, long settleMillis)
+    private static void drain(
+            LoadContext context, List<ClientPlan> plans, ResourceUsage usage, long settleMillis)
             throws InterruptedException {
         say("ends all sessions");
         try {
-            if (Drain.all(stage, plans)) {
-                holdings.after(settleMillis);
+            if (Drain.all(context, plans)) {
+                usage.after(settleMillis);
             } else {
                 say("not all sessions can be ended, so what nodes hold then is not known");
             }
@@ -188,35 +189,35 @@ final class Check {
      * all that was acknowledged is owed.
      */
     private long expiryMillis() {
-        return options.having.contains(Takes.CLOCKS)
+        return options.enabled.contains(Requirement.CLOCKS)
                 ? TimeUnit.SECONDS.toMillis(
                         EXPIRY_SECONDS_MIN + options.seconds + 2L * options.settleSeconds)
                 : 0;
     }
 
-    private void rage(Stage stage, @Nullable Site site)
+    private void rage(LoadContext context, @Nullable FaultTarget target)
             throws CompareException, IOException, InterruptedException {
         if (!options.faultsFrom.isEmpty()) {
             try (BufferedReader lines = Files.newBufferedReader(Path.of(options.faultsFrom))) {
-                new ToldFaults(stage::nanos, stage::record).follow(lines);
+                new ExternalFaults(context::nanos, context::record).follow(lines);
             }
             return;
         }
-        long until = stage.nanos() + TimeUnit.SECONDS.toNanos(options.seconds);
-        if (site != null && !options.faults.isEmpty()) {
+        long until = context.nanos() + TimeUnit.SECONDS.toNanos(options.seconds);
+        if (target != null && !options.faults.isEmpty()) {
             Schedule schedule =
                     new Schedule(options.seed, options.faults, options.nodes, options.together);
-            Nemesis nemesis = new Nemesis(site, schedule, stage::nanos, stage::record);
+            Nemesis nemesis = new Nemesis(target, schedule, context::nanos, context::record);
             try {
                 nemesis.rage(until);
             } catch (CompareException e) {
                 String why = String.valueOf(e.getMessage());
                 say(why);
                 String what = why.lines().findFirst().orElse(why);
-                stage.record(new Event.NodeFailed(stage.nanos(), what));
+                context.record(new Event.NodeFailed(context.nanos(), what));
             }
         }
-        TimeUnit.NANOSECONDS.sleep(until - stage.nanos());
+        TimeUnit.NANOSECONDS.sleep(until - context.nanos());
     }
 
     private static void say(String words) {

@@ -7,9 +7,9 @@ import io.carillon.check.campaign.CampaignMain;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
 import io.carillon.check.nemesis.FaultKind;
-import io.carillon.check.report.Document;
-import io.carillon.check.report.Picture;
-import io.carillon.check.report.Words;
+import io.carillon.check.report.JsonReport;
+import io.carillon.check.report.TextReport;
+import io.carillon.check.report.TimelinePicture;
 import io.carillon.compare.CompareException;
 
 import org.jspecify.annotations.Nullable;
@@ -125,7 +125,7 @@ public final class CheckMain implements Callable<Integer> {
     }
 
     private static int print(Verdict verdict) {
-        System.out.print(Words.of(verdict));
+        System.out.print(TextReport.of(verdict));
         return verdict.kept() ? KEPT : BROKEN;
     }
 
@@ -137,13 +137,13 @@ public final class CheckMain implements Callable<Integer> {
                 options.seed,
                 history);
         if (!options.json.isEmpty()) {
-            Files.writeString(Path.of(options.json), Document.of(verdict, settings()));
+            Files.writeString(Path.of(options.json), JsonReport.of(verdict, settings()));
         }
         if (!options.picture.isEmpty()) {
             String subtitle = "seed %d · %s".formatted(options.seed, faults());
             String title =
                     "carillon-check, %d nodes, %d s".formatted(options.nodes, options.seconds);
-            Picture.of(title, subtitle, verdict.timeline()).write(Path.of(options.picture));
+            TimelinePicture.of(title, subtitle, verdict.timeline()).write(Path.of(options.picture));
         }
     }
 

@@ -2,7 +2,7 @@ package io.carillon.check;
 
 import io.carillon.bench.picture.Drawing;
 import io.carillon.check.nemesis.FaultKind;
-import io.carillon.check.nemesis.FaultKind.Takes;
+import io.carillon.check.nemesis.FaultKind.Requirement;
 import io.carillon.compare.CompareException;
 
 import org.jspecify.annotations.Nullable;
@@ -131,7 +131,7 @@ final class CheckOptions {
     final List<InetSocketAddress> brokers = new ArrayList<>();
 
     /** What the nodes get, so that it can be made to fail. */
-    final Set<Takes> having = EnumSet.of(Takes.NOTHING);
+    final Set<Requirement> enabled = EnumSet.of(Requirement.NOTHING);
 
     List<FaultKind> faults = List.of();
 
@@ -152,13 +152,13 @@ final class CheckOptions {
         }
         nodes = brokers.isEmpty() ? nodes : brokers.size();
         if (network) {
-            having.add(Takes.NETWORK);
+            enabled.add(Requirement.NETWORK);
         }
         if (disks) {
-            having.add(Takes.DISKS);
+            enabled.add(Requirement.DISKS);
         }
         if (clocks) {
-            having.add(Takes.CLOCKS);
+            enabled.add(Requirement.CLOCKS);
         }
         if (otherProgram != null) {
             // Checked now: a run would find out halfway through.
@@ -167,7 +167,7 @@ final class CheckOptions {
                     "--upgrade-to takes the program of a node, such as bin/carillon, not "
                             + otherProgram);
             require(brokers.isEmpty(), "--upgrade-to is for nodes that this program starts itself");
-            having.add(Takes.PROGRAM);
+            enabled.add(Requirement.PROGRAM);
         }
         boolean ownsBrokers = brokers.isEmpty() || !command.isEmpty();
         faults = parseFaults(faultList.isEmpty() && !ownsBrokers ? "none" : faultList);
@@ -189,7 +189,7 @@ final class CheckOptions {
         return switch (text) {
             case "none" -> List.of();
             case "all" ->
-                    FaultKind.all(nodes, having).stream()
+                    FaultKind.all(nodes, enabled).stream()
                             .filter(kind -> brokers.isEmpty() || kind != FaultKind.GROW)
                             .toList();
             case "" ->
@@ -211,7 +211,9 @@ final class CheckOptions {
         FaultKind kind = FaultKind.of(name).orElseThrow(() -> new CompareException(unknown));
         String needed = kind == FaultKind.GROW ? "--nodes 1" : "more nodes than " + nodes;
         require(kind.fits(nodes), name + " takes " + needed);
-        require(having.contains(kind.takes()), name + " takes " + kind.takes().option());
+        require(
+                enabled.contains(kind.requirement()),
+                name + " takes " + kind.requirement().option());
         return kind;
     }
 

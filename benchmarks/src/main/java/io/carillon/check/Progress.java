@@ -1,9 +1,10 @@
 package io.carillon.check;
 
 import io.carillon.check.history.Event;
-import io.carillon.check.judge.Recovered;
 import io.carillon.check.judge.Recovery;
-import io.carillon.check.load.Stage;
+import io.carillon.check.judge.RecoveryTracker;
+import io.carillon.check.load.LoadContext;
+
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -14,7 +15,7 @@ final class Progress implements Consumer<Event> {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Consumer<String> reader;
-    private final Recovered recovered = new Recovered(this::tell);
+    private final RecoveryTracker recovered = new RecoveryTracker(this::tell);
     private final Map<Integer, Event.FaultBegan> open = new HashMap<>();
     private long nowNanos;
 
@@ -56,13 +57,13 @@ final class Progress implements Consumer<Event> {
     }
 
     /** What clients have got done, in a line. */
-    static String counts(Stage stage) {
-        return at(stage.nanos())
+    static String counts(LoadContext context) {
+        return at(context.nanos())
                 + String.format(
                         Locale.ROOT,
                         "%,d acknowledged, %,d delivered",
-                        stage.acknowledged(),
-                        stage.delivered());
+                        context.acknowledged(),
+                        context.delivered());
     }
 
     private static String at(long nanos) {

@@ -1,6 +1,7 @@
 package io.carillon.clusterbench;
 
 import io.carillon.compare.MarkdownTable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +16,7 @@ final class Page {
                     2, "Load", "Where", "per second", "CPU µs", "p50 ms", "p99 ms", "MiB");
     private final List<String> notes = new ArrayList<>();
 
-    void time(String what, String where, Times measured) {
+    void time(String what, String where, Durations measured) {
         List<String> row =
                 List.of(
                         what,

@@ -4,6 +4,7 @@ import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
 import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -34,8 +35,8 @@ final class Timings {
 
     /** From nothing, and from the disks after all were killed at once, until all are ready. */
     void form(int rounds) throws CompareException, InterruptedException {
-        Times first = new Times();
-        Times again = new Times();
+        Durations first = new Durations();
+        Durations again = new Durations();
         for (int i = 0; i < rounds; i++) {
             try (Nodes nodes = Nodes.of(project, 3)) {
                 first.add(startNanos(nodes));
@@ -55,12 +56,12 @@ final class Timings {
 
     /** One client id goes from node to node while its last connection is open. */
     void takeover(Nodes nodes, String where, int count) throws IOException {
-        Times times = new Times();
+        Durations times = new Durations();
         List<Node> all = nodes.all();
-        QuickClient last = new QuickClient(all.getFirst().mqtt());
+        BlockingClient last = new BlockingClient(all.getFirst().mqtt());
         last.connect("wanderer");
         for (int i = 1; i <= 2 * count; i++) {
-            QuickClient next = new QuickClient(all.get(i % all.size()).mqtt());
+            BlockingClient next = new BlockingClient(all.get(i % all.size()).mqtt());
             long began = System.nanoTime();
             if (!next.connect("wanderer")) {
                 page.note("FAULT: a session was not there at a takeover, " + where);
@@ -77,10 +78,10 @@ final class Timings {
 
     /** Each filter is a new one, so that all nodes are to know it. */
     void subscribe(Nodes nodes, String where, int count) throws IOException {
-        Times times = new Times();
+        Durations times = new Durations();
         int number = 0;
         for (Node node : nodes.all()) {
-            try (QuickClient client = new QuickClient(node.mqtt())) {
+            try (BlockingClient client = new BlockingClient(node.mqtt())) {
                 client.connect("subscriber");
                 for (int i = 0; i < 2 * count; i++) {
                     long began = System.nanoTime();
@@ -98,11 +99,11 @@ final class Timings {
     void failover(Nodes nodes, int rounds)
             throws CompareException, IOException, InterruptedException {
         for (int i = 0; i < SESSIONS; i++) {
-            try (QuickClient client = new QuickClient(nodes.all().getFirst().mqtt())) {
+            try (BlockingClient client = new BlockingClient(nodes.all().getFirst().mqtt())) {
                 client.connect("session-" + i);
             }
         }
-        Times times = new Times();
+        Durations times = new Durations();
         for (int round = 0; round < rounds; round++) {
             Node victim = nodes.all().get(round % nodes.all().size());
             List<Node> others = nodes.others(victim);
@@ -132,7 +133,7 @@ final class Timings {
     private static void untilAnswers(String clientId, InetSocketAddress at) {
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(FAILOVER_SECONDS_MAX);
         while (true) {
-            try (QuickClient client = new QuickClient(at)) {
+            try (BlockingClient client = new BlockingClient(at)) {
                 if (!client.connect(clientId)) {
                     throw new IllegalStateException(clientId + " has lost its session");
                 }
@@ -170,7 +171,7 @@ final class Timings {
                     throw new CompareException("the idle clients ended early; see " + log);
                 }
             }
-            Times times = new Times();
+            Durations times = new Durations();
             long began = System.nanoTime();
             leaving.terminate();
             times.add(System.nanoTime() - began);

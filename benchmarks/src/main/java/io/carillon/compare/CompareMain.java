@@ -53,10 +53,9 @@ public final class CompareMain implements Callable<Integer> {
         Files.createDirectories(project.work());
         @Nullable Path folder = options.results;
         ResultFiles files = ResultFiles.make(folder == null ? project.results() : folder);
-        Recipes recipes = new Recipes(project, options);
-        List<Broker> brokers = recipes.brokers();
-        recipes.missing()
-                .forEach((name, why) -> System.err.println("without " + name + ": " + why));
+        BrokerSetups setups = new BrokerSetups(project, options);
+        List<Broker> brokers = setups.brokers();
+        setups.missing().forEach((name, why) -> System.err.println("without " + name + ": " + why));
         for (Broker broker : brokers) {
             files.keepConfiguration(broker);
         }
@@ -70,7 +69,7 @@ public final class CompareMain implements Callable<Integer> {
                         began,
                         Machine.here(),
                         brokers,
-                        recipes.missing(),
+                        setups.missing(),
                         results,
                         new ComparisonTables(results, loads));
         files.write(page, loads);
@@ -81,11 +80,11 @@ public final class CompareMain implements Callable<Integer> {
     private Results measure(
             List<Broker> brokers, Generator generator, ResultFiles files, List<LoadCase> loads)
             throws InterruptedException {
-        try (Fleet fleet = new Fleet(brokers)) {
+        try (BrokerPool pool = new BrokerPool(brokers)) {
             // Ctrl-C leaves no broker behind.
-            Thread end = new Thread(fleet::close, "end");
+            Thread end = new Thread(pool::close, "end");
             Runtime.getRuntime().addShutdownHook(end);
-            return new Comparison(fleet, options.given, generator, files.raw())
+            return new Comparison(pool, options.given, generator, files.raw())
                     .run(loads, options.rounds());
         }
     }

@@ -2,6 +2,7 @@ package io.carillon.compare;
 
 import io.carillon.bench.picture.Numbers;
 import io.carillon.bench.report.ProcessUsage;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,14 +15,14 @@ import java.util.Optional;
 final class Comparison {
     private static final double MICROS_PER_NANO = 1e-3;
 
-    private final Fleet fleet;
-    private final List<GivenBroker> given;
+    private final BrokerPool pool;
+    private final List<ExternalBroker> given;
     private final Generator generator;
     private final Path raw;
     private final Results results = new Results();
 
-    Comparison(Fleet fleet, List<GivenBroker> given, Generator generator, Path raw) {
-        this.fleet = fleet;
+    Comparison(BrokerPool pool, List<ExternalBroker> given, Generator generator, Path raw) {
+        this.pool = pool;
         this.given = given;
         this.generator = generator;
         this.raw = raw;
@@ -31,10 +32,10 @@ final class Comparison {
     Results run(List<LoadCase> loads, int rounds) throws InterruptedException {
         for (int round = 1; round <= rounds; round++) {
             for (LoadCase load : loads) {
-                for (String name : fleet.names()) {
+                for (String name : pool.names()) {
                     add(load, started(load, name, round));
                 }
-                for (GivenBroker broker : given) {
+                for (ExternalBroker broker : given) {
                     add(load, found(load, broker, round));
                 }
             }
@@ -44,15 +45,15 @@ final class Comparison {
 
     private Outcome started(LoadCase load, String name, int round) throws InterruptedException {
         try {
-            Target target = fleet.target(name, load.fresh());
+            Target target = pool.target(name, load.fresh());
             return measured(load, target, round);
         } catch (CompareException e) {
-            String cause = fleet.alive(name) ? "" : "the broker has ended: ";
+            String cause = pool.alive(name) ? "" : "the broker has ended: ";
             return Outcome.failed(load.name(), name, round, cause + e.getMessage());
         }
     }
 
-    private Outcome found(LoadCase load, GivenBroker broker, int round)
+    private Outcome found(LoadCase load, ExternalBroker broker, int round)
             throws InterruptedException {
         try {
             return measured(load, Target.of(broker), round);
@@ -64,12 +65,12 @@ final class Comparison {
     private Outcome measured(LoadCase load, Target target, int round)
             throws CompareException, InterruptedException {
         Path json = raw.resolve(load.name() + "-" + target.name() + "-" + round + ".json");
-        fleet.awaitIdle(target.name());
-        long othersBefore = fleet.othersMicros(target.name());
+        pool.awaitIdle(target.name());
+        long othersBefore = pool.othersMicros(target.name());
         long began = System.nanoTime();
         RunReport report = generator.run(load, target, json);
         double micros = (System.nanoTime() - began) * MICROS_PER_NANO;
-        double others = (fleet.othersMicros(target.name()) - othersBefore) / micros;
+        double others = (pool.othersMicros(target.name()) - othersBefore) / micros;
         return new Outcome(
                 load.name(),
                 target.name(),

@@ -1,10 +1,11 @@
 package io.carillon.compare;
 
 import io.carillon.bench.picture.Drawing;
-import io.carillon.bench.picture.Ink;
-import io.carillon.bench.picture.Mark;
-import io.carillon.bench.picture.Mark.Anchor;
 import io.carillon.bench.picture.Numbers;
+import io.carillon.bench.picture.Palette;
+import io.carillon.bench.picture.Shape;
+import io.carillon.bench.picture.Shape.Anchor;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +25,7 @@ final class ComparisonPicture {
 
     private final Results results;
     private final List<String> brokers;
-    private final List<Mark> marks = new ArrayList<>();
+    private final List<Shape> shapes = new ArrayList<>();
 
     private ComparisonPicture(Results results) {
         this.results = results;
@@ -37,22 +38,22 @@ final class ComparisonPicture {
     }
 
     private Drawing draw(List<LoadCase> loads, String subtitle) {
-        label(16, 24, "CPU time of a message and messages per second, by broker", 15, Ink.TEXT);
-        label(16, 43, subtitle, 11, Ink.TEXT);
-        label(NAMES, 66, "broker CPU, µs per message (short is good)", 12, Ink.TEXT);
-        label(NAMES + COLUMN, 66, "messages per second (long is good)", 12, Ink.TEXT);
+        label(16, 24, "CPU time of a message and messages per second, by broker", 15, Palette.TEXT);
+        label(16, 43, subtitle, 11, Palette.TEXT);
+        label(NAMES, 66, "broker CPU, µs per message (short is good)", 12, Palette.TEXT);
+        label(NAMES + COLUMN, 66, "messages per second (long is good)", 12, Palette.TEXT);
         double y = HEAD;
         for (LoadCase load : loads) {
             row(load, y);
             y += brokers.size() * BAR + ROW_GAP;
         }
         legend(y + 10);
-        return new Drawing(WIDTH, (int) y + 24, marks);
+        return new Drawing(WIDTH, (int) y + 24, shapes);
     }
 
     private void row(LoadCase load, double y) {
         double middle = y + brokers.size() * BAR / 2.0 + 4;
-        marks.add(new Mark.Label(NAMES - 12, middle, load.title(), 12, Anchor.END, Ink.TEXT));
+        shapes.add(new Shape.Label(NAMES - 12, middle, load.title(), 12, Anchor.END, Palette.TEXT));
         Figure figure = load.figures().getFirst();
         bars(NAMES, y, values(load, figure.cpuKey()));
         bars(NAMES + COLUMN, y, values(load, figure.rateKey()));
@@ -69,23 +70,23 @@ final class ComparisonPicture {
             double top = y + i * BAR;
             double length = Double.isFinite(value) ? Math.max(1, BARS * value / most) : 0;
             if (length > 0) {
-                marks.add(Mark.box(x, top, length, BAR - 3, Ink.ofSeries(i)));
+                shapes.add(Shape.box(x, top, length, BAR - 3, Palette.ofSeries(i)));
             }
-            label(x + length + 5, top + BAR - 4, Numbers.brief(value), 10, Ink.TEXT);
+            label(x + length + 5, top + BAR - 4, Numbers.brief(value), 10, Palette.TEXT);
         }
-        marks.add(Mark.line(x, y - 3, x, y + values.size() * BAR, Ink.GRID, 0.6));
+        shapes.add(Shape.line(x, y - 3, x, y + values.size() * BAR, Palette.GRID, 0.6));
     }
 
     private void legend(double y) {
         double x = NAMES;
         for (int i = 0; i < brokers.size(); i++) {
-            marks.add(Mark.box(x, y - 9, 10, 10, Ink.ofSeries(i)));
-            label(x + 15, y, brokers.get(i), 12, Ink.TEXT);
+            shapes.add(Shape.box(x, y - 9, 10, 10, Palette.ofSeries(i)));
+            label(x + 15, y, brokers.get(i), 12, Palette.TEXT);
             x += 40 + brokers.get(i).length() * 7;
         }
     }
 
-    private void label(double x, double y, String words, double size, Ink ink) {
-        marks.add(new Mark.Label(x, y, words, size, Anchor.START, ink));
+    private void label(double x, double y, String words, double size, Palette color) {
+        shapes.add(new Shape.Label(x, y, words, size, Anchor.START, color));
     }
 }

@@ -1,6 +1,7 @@
 package io.carillon.compare;
 
 import io.carillon.bench.picture.Numbers;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -115,7 +116,7 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
     }
 
     private String also(LoadCase load, Figure figure, String broker) {
-        String extra = Extra.words(results, load.name(), broker);
+        String extra = ExtraFigure.words(results, load.name(), broker);
         String plain = load.name().replace("-tls", "");
         double times =
                 results.median(plain, broker, figure.rateKey())

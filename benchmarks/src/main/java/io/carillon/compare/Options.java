@@ -67,7 +67,7 @@ final class Options {
     private List<String> external = new ArrayList<>();
 
     /** The brokers that the user has started; filled by {@link #validate}. */
-    final List<GivenBroker> given = new ArrayList<>();
+    final List<ExternalBroker> given = new ArrayList<>();
 
     /** Checks what picocli cannot. Call it once, after parsing. */
     void validate() throws CompareException {
@@ -76,7 +76,7 @@ final class Options {
         requireRange("--warmup", warmup(), 0, 3_600);
         requireRange("--window", window, 1, 65_535);
         for (String broker : external) {
-            given.add(GivenBroker.parse(broker));
+            given.add(ExternalBroker.parse(broker));
         }
     }
 

@@ -16,7 +16,7 @@ record Target(String name, String host, int port, OptionalInt tlsPort, OptionalL
                 OptionalLong.of(running.pid()));
     }
 
-    static Target of(GivenBroker given) {
+    static Target of(ExternalBroker given) {
         return new Target(
                 given.name(), given.host(), given.port(), OptionalInt.empty(), given.pid());
     }

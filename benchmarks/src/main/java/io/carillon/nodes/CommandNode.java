@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,7 +24,7 @@ public final class CommandNode implements AutoCloseable {
 
     private final String command;
     private final InetSocketAddress mqtt;
-    private final Program program;
+    private final ManagedProcess program;
 
     /**
      * A broker that does not run yet.
@@ -35,7 +36,7 @@ public final class CommandNode implements AutoCloseable {
     public CommandNode(String command, InetSocketAddress mqtt, Path log) {
         this.command = command;
         this.mqtt = mqtt;
-        this.program = new Program(command, log);
+        this.program = new ManagedProcess(command, log);
     }
 
     public void launch() throws CompareException {

@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class Leftovers {
     private Leftovers() {}
 
     /** What the command line of a node has, so that it is known for this process's. */
-    static String mark() {
+    static String ownerTag() {
         return STARTED_BY + ProcessHandle.current().pid();
     }
 

@@ -1,13 +1,15 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A node at an address of its own, with its folder, whether it runs or not. */
 public final class Node implements AutoCloseable {
@@ -25,7 +27,7 @@ public final class Node implements AutoCloseable {
     private volatile List<String> settings;
     private final @Nullable Disk disk;
     private final @Nullable Clock clock;
-    private final Program program;
+    private final ManagedProcess program;
     private final Status status;
     private volatile Path distribution;
     private volatile List<String> otherSettings = List.of();
@@ -52,7 +54,7 @@ public final class Node implements AutoCloseable {
         this.settings = settings;
         this.disk = disk;
         this.clock = clock;
-        this.program = new Program(name, folder.resolve("output.log"));
+        this.program = new ManagedProcess(name, folder.resolve("output.log"));
         this.status = new Status(host.address() + ":" + HTTP_PORT);
     }
 
@@ -92,9 +94,12 @@ public final class Node implements AutoCloseable {
             throw new CompareException(folder + " cannot be made: " + e.getMessage(), e);
         }
         ProcessBuilder builder = new ProcessBuilder(command);
-        String mark = Leftovers.mark();
+        String ownerTag = Leftovers.ownerTag();
         builder.environment()
-                .merge(OPTIONS, JAVA_OPTIONS + " " + mark, (users, _) -> users + " " + mark);
+                .merge(
+                        OPTIONS,
+                        JAVA_OPTIONS + " " + ownerTag,
+                        (users, _) -> users + " " + ownerTag);
         if (clock != null) {
             builder.environment().putAll(clock.environment());
         }

@@ -3,6 +3,7 @@ package io.carillon.nodes;
 import io.carillon.bench.report.ProcessUsage;
 import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ public final class Nodes implements AutoCloseable {
                     "mqtt.queue.maxMessages=100000000",
                     "mqtt.queue.maxBytes=1TiB");
 
-    private final Blueprint blueprint;
+    private final NodeSpec spec;
     private final List<Node> all = new CopyOnWriteArrayList<>();
 
     /**
@@ -38,11 +39,11 @@ public final class Nodes implements AutoCloseable {
      * @param clocks whether each gets a clock of its own
      * @param settings each {@code key=value}
      */
-    public record Blueprint(
+    public record NodeSpec(
             Path program, Path folder, boolean disks, boolean clocks, List<String> settings) {}
 
-    private Nodes(Blueprint blueprint) {
-        this.blueprint = blueprint;
+    private Nodes(NodeSpec spec) {
+        this.spec = spec;
     }
 
     /**
@@ -55,7 +56,7 @@ public final class Nodes implements AutoCloseable {
             throws CompareException, InterruptedException {
         Path folder = project.work().resolve("cluster");
         return of(
-                new Blueprint(project.carillon(), folder, false, false, List.of(more)),
+                new NodeSpec(project.carillon(), folder, false, false, List.of(more)),
                 loopback(count));
     }
 
@@ -65,13 +66,13 @@ public final class Nodes implements AutoCloseable {
     }
 
     /** A node at each of those hosts; none runs yet. */
-    public static Nodes of(Blueprint blueprint, List<Host> hosts)
+    public static Nodes of(NodeSpec spec, List<Host> hosts)
             throws CompareException, InterruptedException {
-        empty(blueprint.folder());
-        if (blueprint.clocks()) {
-            ClockTrial.run(blueprint.folder().resolve("clock-trial"));
+        empty(spec.folder());
+        if (spec.clocks()) {
+            ClockTrial.run(spec.folder().resolve("clock-trial"));
         }
-        Nodes nodes = new Nodes(blueprint);
+        Nodes nodes = new Nodes(spec);
         try {
             for (Host host : hosts) {
                 nodes.add(host, hosts);
@@ -119,11 +120,11 @@ public final class Nodes implements AutoCloseable {
         if (cluster.size() > 1) {
             settings.addAll(inCluster(host, cluster));
         }
-        settings.addAll(blueprint.settings());
-        Path own = blueprint.folder().resolve(name);
-        Clock clock = blueprint.clocks() ? Clock.in(own) : null;
-        Disk disk = blueprint.disks() ? Disk.in(own) : null;
-        Node node = new Node(blueprint.program(), host, own, settings, disk, clock);
+        settings.addAll(spec.settings());
+        Path own = spec.folder().resolve(name);
+        Clock clock = spec.clocks() ? Clock.in(own) : null;
+        Disk disk = spec.disks() ? Disk.in(own) : null;
+        Node node = new Node(spec.program(), host, own, settings, disk, clock);
         all.add(node);
         return node;
     }
@@ -206,6 +207,6 @@ public final class Nodes implements AutoCloseable {
 
     @Override
     public String toString() {
-        return all.size() + " nodes in " + blueprint.folder();
+        return all.size() + " nodes in " + spec.folder();
     }
 }

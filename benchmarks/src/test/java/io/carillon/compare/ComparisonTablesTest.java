@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.bench.picture.Mark;
+import io.carillon.bench.picture.Shape;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 
 /** Tables and chart of a comparison whose outcomes are known. */
 final class ComparisonTablesTest {
@@ -66,10 +68,10 @@ final class ComparisonTablesTest {
         add("other", 1, 50_000, 8.0);
         results.add(Outcome.failed("pairs-q1", "third", 1, "no command"));
 
-        List<Mark> marks = ComparisonPicture.of(results, List.of(PAIRS), "machine").marks();
+        List<Shape> shapes = ComparisonPicture.of(results, List.of(PAIRS), "machine").shapes();
 
         // Two brokers with two bars, and a square in the legend for each of three.
-        assertEquals(7, marks.stream().filter(Mark.Area.class::isInstance).count());
+        assertEquals(7, shapes.stream().filter(Shape.Area.class::isInstance).count());
     }
 
     @Test

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.Sample;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +18,6 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** How the load generator is called, and how its report is read. */
 final class GeneratorTest {
@@ -26,7 +28,7 @@ final class GeneratorTest {
 
     @Test
     void isToldWhereAndHowLong() throws CompareException {
-        Target target = Target.of(new GivenBroker("x", "h", 1, OptionalLong.of(7)));
+        Target target = Target.of(new ExternalBroker("x", "h", 1, OptionalLong.of(7)));
 
         assertEquals(
                 "bench pairs --qos 1 --seconds 5 --warmup 2 --address h:1 --json j --broker-pid 7",
@@ -42,14 +44,14 @@ final class GeneratorTest {
 
         assertTrue(command.contains("--tls --insecure"), command);
         assertTrue(command.contains("--address h:2"), command);
-        Target plain = Target.of(new GivenBroker("x", "h", 1, OptionalLong.empty()));
+        Target plain = Target.of(new ExternalBroker("x", "h", 1, OptionalLong.empty()));
         assertThrows(
                 CompareException.class, () -> generator("bench").command(tls, plain, Path.of("j")));
     }
 
     @Test
     void saysWhyThereIsNoReport() {
-        Target target = Target.of(new GivenBroker("x", "h", 1, OptionalLong.empty()));
+        Target target = Target.of(new ExternalBroker("x", "h", 1, OptionalLong.empty()));
 
         CompareException e =
                 assertThrows(

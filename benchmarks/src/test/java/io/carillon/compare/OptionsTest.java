@@ -25,7 +25,7 @@ final class OptionsTest {
         assertEquals(1, quick.rounds());
         assertEquals(7, quick.seconds());
         assertTrue(quick.warmup() < full.warmup());
-        assertEquals(List.of("a", "b"), quick.given.stream().map(GivenBroker::name).toList());
+        assertEquals(List.of("a", "b"), quick.given.stream().map(ExternalBroker::name).toList());
     }
 
     @Test

@@ -6,11 +6,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to the broker: says CONNECT, cuts what comes into packets, and collects what goes
@@ -284,7 +286,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
 
     @Override
     public final void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        fail(cause instanceof TransportException trouble ? trouble.reason() : cause.toString());
+        fail(cause instanceof TransportException problem ? problem.reason() : cause.toString());
         var _ = context.close();
     }
 

@@ -1,7 +1,7 @@
 package io.carillon.bench.client;
 
+import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.Latency;
-import io.carillon.bench.report.Tally;
 import io.carillon.bench.transport.Transport;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
@@ -16,6 +16,9 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+
+import org.jspecify.annotations.Nullable;
+
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -27,7 +30,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** The event loops of a run, with epoll where the system has it. Any thread may call it. */
 public final class LoadLoops implements AutoCloseable {
@@ -121,8 +123,9 @@ public final class LoadLoops implements AutoCloseable {
     }
 
     /** What all clients have counted so far. */
-    public Tally tally() {
-        return gather(loop -> loop.counters().tally()).stream().reduce(Tally.ZERO, Tally::plus);
+    public CounterSnapshot snapshot() {
+        return gather(loop -> loop.counters().snapshot()).stream()
+                .reduce(CounterSnapshot.ZERO, CounterSnapshot::plus);
     }
 
     /** The first fault of the first loop that has one. */

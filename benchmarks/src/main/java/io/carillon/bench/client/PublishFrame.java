@@ -1,6 +1,7 @@
 package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
+
 import java.util.Arrays;
 
 /**
@@ -23,12 +24,12 @@ final class PublishFrame {
     /**
      * The frame of one publisher's messages.
      *
-     * @param payloadBytes at least {@link Stamp#BYTES}
+     * @param payloadBytes at least {@link PayloadHeader#BYTES}
      */
     static PublishFrame of(
             Protocol protocol, byte[] topic, int qos, int publisher, int payloadBytes) {
-        if (payloadBytes < Stamp.BYTES) {
-            throw new IllegalArgumentException("a payload holds at least " + Stamp.BYTES);
+        if (payloadBytes < PayloadHeader.BYTES) {
+            throw new IllegalArgumentException("a payload holds at least " + PayloadHeader.BYTES);
         }
         int head = 2 + topic.length + (qos > 0 ? 2 : 0) + (protocol.hasProperties() ? 1 : 0);
         Frame frame = new Frame(0x30 | qos << 1, head + payloadBytes);
@@ -43,7 +44,7 @@ final class PublishFrame {
         int stampAt = frame.position();
         byte[] bytes = frame.bytes();
         Arrays.fill(bytes, stampAt, bytes.length, (byte) 'x');
-        Stamp.setPublisher(bytes, stampAt, publisher);
+        PayloadHeader.setPublisher(bytes, stampAt, publisher);
         return new PublishFrame(bytes, packetIdAt, stampAt);
     }
 
@@ -58,6 +59,6 @@ final class PublishFrame {
         if (packetIdAt != NO_PACKET_ID) {
             out.setShort(at + packetIdAt, packetId);
         }
-        Stamp.set(out, at + stampAt, number, nanos);
+        PayloadHeader.set(out, at + stampAt, number, nanos);
     }
 }

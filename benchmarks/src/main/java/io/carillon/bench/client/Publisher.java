@@ -1,8 +1,10 @@
 package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /**
  * A client that publishes numbered messages to one topic as fast as its window, and where it has
@@ -17,7 +19,7 @@ public final class Publisher extends Sender {
     public static final long NO_LIMIT = Long.MAX_VALUE;
 
     /** The least payload: number and time stand in it. */
-    public static final int PAYLOAD_MIN_BYTES = Stamp.BYTES;
+    public static final int PAYLOAD_MIN_BYTES = PayloadHeader.BYTES;
 
     private final PublishFrame frame;
     private final int number;

@@ -1,6 +1,7 @@
 package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
+
 import java.util.Arrays;
 
 /**
@@ -18,7 +19,7 @@ final class RetainedFrame {
     /**
      * @param prefix of the topics, up to the slash before their number
      * @param qos 1 or 2
-     * @param payloadBytes at least {@link Stamp#BYTES}, or 0: that clears the topic
+     * @param payloadBytes at least {@link PayloadHeader#BYTES}, or 0: that clears the topic
      */
     RetainedFrame(Protocol protocol, String prefix, int qos, int publisher, int payloadBytes) {
         byte[] topic = NumberedTopic.first(prefix);
@@ -30,7 +31,7 @@ final class RetainedFrame {
         bytes = frame.bytes();
         if (payloadBytes > 0) {
             Arrays.fill(bytes, payloadAt, bytes.length, (byte) 'x');
-            Stamp.setPublisher(bytes, payloadAt, publisher);
+            PayloadHeader.setPublisher(bytes, payloadAt, publisher);
         }
     }
 
@@ -45,7 +46,7 @@ final class RetainedFrame {
         NumberedTopic.set(out, at + topicEnd, number);
         out.setShort(at + topicEnd, packetId);
         if (payloadAt < bytes.length) {
-            Stamp.set(out, at + payloadAt, number, nanos);
+            PayloadHeader.set(out, at + payloadAt, number, nanos);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
+
 import java.util.BitSet;
 
 /** A client that gets the retained messages of all publishers by one wildcard, and checks them. */
@@ -49,14 +50,14 @@ public final class RetainedReader extends Receiver {
 
     @Override
     void receive(ByteBuf in, int at, int length) {
-        int publisher = length < Stamp.BYTES ? -1 : Stamp.publisher(in, at);
+        int publisher = length < PayloadHeader.BYTES ? -1 : PayloadHeader.publisher(in, at);
         if (publisher < 0 || publisher >= got.length) {
             counters.foreign++;
             return;
         }
         counters.delivered++;
         loop.touch(this);
-        long number = Stamp.number(in, at);
+        long number = PayloadHeader.number(in, at);
         if (NumberedTopic.number(in, topicEnd()) != number) {
             wrong++;
         } else if (got[publisher].get((int) number)) {

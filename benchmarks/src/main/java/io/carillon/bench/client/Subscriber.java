@@ -1,9 +1,10 @@
 package io.carillon.bench.client;
 
+import io.carillon.bench.report.DeliveryCheck;
 import io.carillon.bench.report.Latency;
-import io.carillon.bench.report.Ledger;
-import io.carillon.bench.report.OwnLedger;
+import io.carillon.bench.report.SubscriberDeliveryCheck;
 import io.netty.buffer.ByteBuf;
+
 import java.util.List;
 
 /**
@@ -16,7 +17,7 @@ public final class Subscriber extends Receiver {
     private final boolean subscribes;
     private final List<Publisher> publishers;
     private final int first;
-    private final Ledger ledger;
+    private final DeliveryCheck deliveryCheck;
     private final int heard;
     private final Latency latency;
 
@@ -46,7 +47,7 @@ public final class Subscriber extends Receiver {
                 subscribes,
                 first,
                 publishers,
-                new OwnLedger(publishers.size()));
+                new SubscriberDeliveryCheck(publishers.size()));
     }
 
     /** The same, with a ledger for what it is to receive of those publishers. */
@@ -58,14 +59,14 @@ public final class Subscriber extends Receiver {
             boolean subscribes,
             int first,
             List<Publisher> publishers,
-            Ledger ledger) {
+            DeliveryCheck deliveryCheck) {
         super(loop, identity);
         this.filter = filter;
         this.qos = qos;
         this.subscribes = subscribes;
         this.publishers = List.copyOf(publishers);
         this.first = first;
-        this.ledger = ledger;
+        this.deliveryCheck = deliveryCheck;
         this.heard = publishers.size();
         this.latency = loop.latency();
     }
@@ -80,8 +81,8 @@ public final class Subscriber extends Receiver {
     }
 
     /** What came from each publisher, {@link #first} first; for its loop's thread. */
-    public Ledger ledger() {
-        return ledger;
+    public DeliveryCheck deliveryCheck() {
+        return deliveryCheck;
     }
 
     @Override
@@ -106,16 +107,16 @@ public final class Subscriber extends Receiver {
 
     @Override
     void receive(ByteBuf in, int at, int length) {
-        int publisher = length < Stamp.BYTES ? -1 : Stamp.publisher(in, at) - first;
+        int publisher = length < PayloadHeader.BYTES ? -1 : PayloadHeader.publisher(in, at) - first;
         if (publisher < 0 || publisher >= heard) {
             counters.foreign++;
             return;
         }
-        long number = Stamp.number(in, at);
+        long number = PayloadHeader.number(in, at);
         counters.delivered++;
-        ledger.receive(publisher, number);
+        deliveryCheck.receive(publisher, number);
         if (latency.times(number)) {
-            latency.record(System.nanoTime() - Stamp.nanos(in, at));
+            latency.record(System.nanoTime() - PayloadHeader.nanos(in, at));
         }
         if (publisher != heardFrom) {
             tell();

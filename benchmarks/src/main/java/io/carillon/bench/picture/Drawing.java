@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 
 /** Marks on a sheet without a colour of its own, {@code width} by {@code height} pixels. */
-public record Drawing(int width, int height, List<Mark> marks) {
+public record Drawing(int width, int height, List<Shape> shapes) {
 
     public Drawing {
-        marks = List.copyOf(marks);
+        shapes = List.copyOf(shapes);
     }
 
     /** True for the names of files that {@link #write} can write. */

@@ -1,17 +1,18 @@
 package io.carillon.bench.picture;
 
-import io.carillon.bench.picture.Mark.Anchor;
-import io.carillon.bench.picture.Mark.Point;
+import io.carillon.bench.picture.Shape.Anchor;
+import io.carillon.bench.picture.Shape.Point;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /** Lines over a common axis, with a frame of grid lines, a title and a legend. */
 public record LineChart(String title, Axis across, Axis up, List<Series> series, List<Band> bands) {
     /** A named line; its points are values, not places. */
-    public record Series(String name, Ink ink, List<Point> points) {}
+    public record Series(String name, Palette color, List<Point> points) {}
 
     /** A stretch of the axis across that is to stand out, behind the lines. */
-    public record Band(double from, double to, Ink ink) {}
+    public record Band(double from, double to, Palette color) {}
 
     private static final double LEFT = 52;
     private static final double RIGHT = 26;
@@ -29,24 +30,24 @@ public record LineChart(String title, Axis across, Axis up, List<Series> series,
     }
 
     /** Draws it into the rectangle at x and y. */
-    public List<Mark> draw(double x, double y, double width, double height) {
-        List<Mark> marks = new ArrayList<>();
+    public List<Shape> draw(double x, double y, double width, double height) {
+        List<Shape> shapes = new ArrayList<>();
         Frame frame =
                 new Frame(x + LEFT, y + TOP, width - LEFT - RIGHT, height - TOP - BOTTOM, this);
-        marks.add(new Mark.Label(x + LEFT, y + 14, title, 13, Anchor.START, Ink.TEXT));
-        legend(marks, x + width - RIGHT, y + 14);
-        bands.forEach(band -> frame.band(marks, band));
-        frame.grid(marks);
+        shapes.add(new Shape.Label(x + LEFT, y + 14, title, 13, Anchor.START, Palette.TEXT));
+        legend(shapes, x + width - RIGHT, y + 14);
+        bands.forEach(band -> frame.band(shapes, band));
+        frame.grid(shapes);
         for (Series line : series) {
-            frame.line(marks, line);
+            frame.line(shapes, line);
         }
-        return marks;
+        return shapes;
     }
 
-    private void legend(List<Mark> marks, double right, double y) {
+    private void legend(List<Shape> shapes, double right, double y) {
         double end = right;
         for (Series line : series.reversed()) {
-            marks.add(new Mark.Label(end, y, line.name(), 11, Anchor.END, line.ink()));
+            shapes.add(new Shape.Label(end, y, line.name(), 11, Anchor.END, line.color()));
             // Letters are about so wide; a little more is no harm.
             end -= line.name().length() * 6.4 + 14;
         }
@@ -59,22 +60,28 @@ public record LineChart(String title, Axis across, Axis up, List<Series> series,
                     y + height * (1 - chart.up.at(value.y())));
         }
 
-        void grid(List<Mark> marks) {
+        void grid(List<Shape> shapes) {
             for (Axis.Tick tick : chart.up.ticks()) {
                 double at = y + height * (1 - chart.up.at(tick.value()));
-                marks.add(Mark.line(x, at, x + width, at, Ink.GRID, 0.3));
-                marks.add(new Mark.Label(x - 6, at + 4, tick.words(), 11, Anchor.END, Ink.TEXT));
+                shapes.add(Shape.line(x, at, x + width, at, Palette.GRID, 0.3));
+                shapes.add(
+                        new Shape.Label(x - 6, at + 4, tick.words(), 11, Anchor.END, Palette.TEXT));
             }
             for (Axis.Tick tick : chart.across.ticks()) {
                 double at = x + width * chart.across.at(tick.value());
-                marks.add(Mark.line(at, y + height, at, y + height + 4, Ink.GRID, 0.6));
-                marks.add(
-                        new Mark.Label(
-                                at, y + height + 17, tick.words(), 11, Anchor.MIDDLE, Ink.TEXT));
+                shapes.add(Shape.line(at, y + height, at, y + height + 4, Palette.GRID, 0.6));
+                shapes.add(
+                        new Shape.Label(
+                                at,
+                                y + height + 17,
+                                tick.words(),
+                                11,
+                                Anchor.MIDDLE,
+                                Palette.TEXT));
             }
         }
 
-        void band(List<Mark> marks, Band band) {
+        void band(List<Shape> shapes, Band band) {
             Point from = place(new Point(band.from(), 0));
             Point to = place(new Point(band.to(), 0));
             List<Point> outline =
@@ -83,10 +90,10 @@ public record LineChart(String title, Axis across, Axis up, List<Series> series,
                             new Point(to.x(), y),
                             new Point(to.x(), y + height),
                             new Point(from.x(), y + height));
-            marks.add(new Mark.Area(outline, band.ink(), 0.18));
+            shapes.add(new Shape.Area(outline, band.color(), 0.18));
         }
 
-        void line(List<Mark> marks, Series series) {
+        void line(List<Shape> shapes, Series series) {
             List<Point> places = series.points().stream().map(this::place).toList();
             if (places.isEmpty()) {
                 return;
@@ -94,8 +101,8 @@ public record LineChart(String title, Axis across, Axis up, List<Series> series,
             List<Point> outline = new ArrayList<>(places);
             outline.add(new Point(places.getLast().x(), y + height));
             outline.add(new Point(places.getFirst().x(), y + height));
-            marks.add(new Mark.Area(outline, series.ink(), 0.12));
-            marks.add(new Mark.Line(places, series.ink(), 2, 1));
+            shapes.add(new Shape.Area(outline, series.color(), 0.12));
+            shapes.add(new Shape.Line(places, series.color(), 2, 1));
         }
     }
 }

@@ -34,8 +34,8 @@ final class Png {
                     RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
             graphics.setRenderingHint(
                     RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
-            for (Mark mark : drawing.marks()) {
-                draw(graphics, mark);
+            for (Shape shape : drawing.shapes()) {
+                draw(graphics, shape);
             }
         } finally {
             graphics.dispose();
@@ -43,10 +43,10 @@ final class Png {
         ImageIO.write(image, "png", file.toFile());
     }
 
-    private static void draw(Graphics2D graphics, Mark mark) throws IOException {
-        switch (mark) {
-            case Mark.Line line -> {
-                graphics.setColor(color(line.ink(), line.opacity()));
+    private static void draw(Graphics2D graphics, Shape shape) throws IOException {
+        switch (shape) {
+            case Shape.Line line -> {
+                graphics.setColor(color(line.color(), line.opacity()));
                 graphics.setStroke(
                         new BasicStroke(
                                 (float) line.width(),
@@ -54,12 +54,12 @@ final class Png {
                                 BasicStroke.JOIN_ROUND));
                 graphics.draw(path(line.points()));
             }
-            case Mark.Area area -> {
-                graphics.setColor(color(area.ink(), area.opacity()));
+            case Shape.Area area -> {
+                graphics.setColor(color(area.color(), area.opacity()));
                 graphics.fill(path(area.points()));
             }
-            case Mark.Label label -> {
-                graphics.setColor(color(label.ink(), 1));
+            case Shape.Label label -> {
+                graphics.setColor(color(label.color(), 1));
                 int width = selectFont(graphics, label).stringWidth(label.words());
                 double shift =
                         switch (label.anchor()) {
@@ -72,7 +72,7 @@ final class Png {
         }
     }
 
-    private static FontMetrics selectFont(Graphics2D graphics, Mark.Label label)
+    private static FontMetrics selectFont(Graphics2D graphics, Shape.Label label)
             throws IOException {
         try {
             graphics.setFont(new Font(Font.SANS_SERIF, Font.PLAIN, (int) label.size()));
@@ -86,14 +86,14 @@ final class Png {
         }
     }
 
-    private static Path2D path(List<Mark.Point> points) {
+    private static Path2D path(List<Shape.Point> points) {
         Path2D path = new Path2D.Double();
         path.moveTo(points.getFirst().x(), points.getFirst().y());
         points.stream().skip(1).forEach(point -> path.lineTo(point.x(), point.y()));
         return path;
     }
 
-    private static Color color(Ink ink, double opacity) {
-        return new Color((int) Math.round(opacity * 255) << 24 | ink.rgb(), true);
+    private static Color color(Palette color, double opacity) {
+        return new Color((int) Math.round(opacity * 255) << 24 | color.rgb(), true);
     }
 }

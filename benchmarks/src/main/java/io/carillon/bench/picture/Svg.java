@@ -20,30 +20,30 @@ final class Svg {
                         drawing.height(),
                         drawing.width(),
                         drawing.height()));
-        drawing.marks().forEach(mark -> svg.append(element(mark)).append('\n'));
+        drawing.shapes().forEach(shape -> svg.append(element(shape)).append('\n'));
         return svg.append("</svg>\n").toString();
     }
 
-    private static String element(Mark mark) {
-        return switch (mark) {
-            case Mark.Line line ->
+    private static String element(Shape shape) {
+        return switch (shape) {
+            case Shape.Line line ->
                     String.format(
                             Locale.ROOT,
                             "<polyline points=\"%s\" fill=\"none\" stroke=\"%s\""
                                     + " stroke-width=\"%.1f\" stroke-opacity=\"%.2f\""
                                     + " stroke-linejoin=\"round\"/>",
                             points(line.points()),
-                            color(line.ink()),
+                            color(line.color()),
                             line.width(),
                             line.opacity());
-            case Mark.Area area ->
+            case Shape.Area area ->
                     String.format(
                             Locale.ROOT,
                             "<polygon points=\"%s\" fill=\"%s\" fill-opacity=\"%.2f\"/>",
                             points(area.points()),
-                            color(area.ink()),
+                            color(area.color()),
                             area.opacity());
-            case Mark.Label label ->
+            case Shape.Label label ->
                     String.format(
                             Locale.ROOT,
                             "<text x=\"%.1f\" y=\"%.1f\" font-size=\"%.0f\" text-anchor=\"%s\""
@@ -52,19 +52,19 @@ final class Svg {
                             label.y(),
                             label.size(),
                             label.anchor().name().toLowerCase(Locale.ROOT),
-                            color(label.ink()),
+                            color(label.color()),
                             escaped(label.words()));
         };
     }
 
-    private static String points(List<Mark.Point> points) {
+    private static String points(List<Shape.Point> points) {
         return points.stream()
                 .map(point -> String.format(Locale.ROOT, "%.1f,%.1f", point.x(), point.y()))
                 .collect(Collectors.joining(" "));
     }
 
-    private static String color(Ink ink) {
-        return String.format(Locale.ROOT, "#%06x", ink.rgb());
+    private static String color(Palette color) {
+        return String.format(Locale.ROOT, "#%06x", color.rgb());
     }
 
     private static String escaped(String words) {

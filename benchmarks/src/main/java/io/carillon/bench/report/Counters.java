@@ -3,9 +3,9 @@ package io.carillon.bench.report;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counters that one event loop's clients write; see {@link Tally} for what each means. Only
- * that loop touches them, so that counting costs one addition: others ask the loop for a {@link
- * #tally}.
+ * The counters that one event loop's clients write; see {@link CounterSnapshot} for what each
+ * means. Only that loop touches them, so that counting costs one addition: others ask the loop for
+ * a {@link #snapshot}.
  */
 public final class Counters {
     public long sent;
@@ -30,8 +30,8 @@ public final class Counters {
         return firstFault;
     }
 
-    public Tally tally() {
-        return new Tally(
+    public CounterSnapshot snapshot() {
+        return new CounterSnapshot(
                 sent, acknowledged, refused, delivered, foreign, closed, stalls, lastDeliveryNanos);
     }
 }

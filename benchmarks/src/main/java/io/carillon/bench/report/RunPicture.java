@@ -2,13 +2,14 @@ package io.carillon.bench.report;
 
 import io.carillon.bench.picture.Axis;
 import io.carillon.bench.picture.Drawing;
-import io.carillon.bench.picture.Ink;
 import io.carillon.bench.picture.LineChart;
 import io.carillon.bench.picture.LineChart.Series;
-import io.carillon.bench.picture.Mark;
-import io.carillon.bench.picture.Mark.Anchor;
-import io.carillon.bench.picture.Mark.Point;
 import io.carillon.bench.picture.Numbers;
+import io.carillon.bench.picture.Palette;
+import io.carillon.bench.picture.Shape;
+import io.carillon.bench.picture.Shape.Anchor;
+import io.carillon.bench.picture.Shape.Point;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -38,15 +39,15 @@ public final class RunPicture {
     private Drawing draw(String title, String subtitle) {
         List<LineChart> charts = charts();
         int rows = Math.max(1, (charts.size() + 1) / 2);
-        List<Mark> marks = new ArrayList<>();
-        marks.add(new Mark.Label(16, 24, title, 15, Anchor.START, Ink.TEXT));
-        marks.add(new Mark.Label(16, 44, subtitle, 11, Anchor.START, Ink.TEXT));
+        List<Shape> shapes = new ArrayList<>();
+        shapes.add(new Shape.Label(16, 24, title, 15, Anchor.START, Palette.TEXT));
+        shapes.add(new Shape.Label(16, 44, subtitle, 11, Anchor.START, Palette.TEXT));
         for (int i = 0; i < charts.size(); i++) {
             double x = i % 2 * COLUMN_WIDTH;
             double y = HEAD_HEIGHT + i / 2 * ROW_HEIGHT;
-            marks.addAll(charts.get(i).draw(x, y, COLUMN_WIDTH, ROW_HEIGHT));
+            shapes.addAll(charts.get(i).draw(x, y, COLUMN_WIDTH, ROW_HEIGHT));
         }
-        return new Drawing(2 * COLUMN_WIDTH, HEAD_HEIGHT + rows * ROW_HEIGHT, marks);
+        return new Drawing(2 * COLUMN_WIDTH, HEAD_HEIGHT + rows * ROW_HEIGHT, shapes);
     }
 
     private List<LineChart> charts() {
@@ -55,8 +56,8 @@ public final class RunPicture {
             charts.add(
                     overTime(
                             "messages per second",
-                            line("sent", Ink.ORANGE, Sample::sentPerSecond),
-                            line("delivered", Ink.BLUE, Sample::deliveredPerSecond)));
+                            line("sent", Palette.ORANGE, Sample::sentPerSecond),
+                            line("delivered", Palette.BLUE, Sample::deliveredPerSecond)));
         }
         if (!report.latencyCurve().isEmpty()) {
             charts.add(latency(report.latencyCurve()));
@@ -65,11 +66,11 @@ public final class RunPicture {
             charts.add(
                     overTime(
                             "broker CPU, cores busy",
-                            line("broker", Ink.GREEN, Sample::brokerCores)));
+                            line("broker", Palette.GREEN, Sample::brokerCores)));
             charts.add(
                     overTime(
                             "broker memory, MiB",
-                            line("resident", Ink.PURPLE, s -> s.brokerResidentBytes() / MIB)));
+                            line("resident", Palette.PURPLE, s -> s.brokerResidentBytes() / MIB)));
         }
         return charts;
     }
@@ -78,10 +79,10 @@ public final class RunPicture {
         return samples.stream().anyMatch(sample -> value.applyAsDouble(sample) > 0);
     }
 
-    private Series line(String name, Ink ink, ToDoubleFunction<Sample> value) {
+    private Series line(String name, Palette color, ToDoubleFunction<Sample> value) {
         return new Series(
                 name,
-                ink,
+                color,
                 samples.stream()
                         .map(sample -> new Point(sample.atSecond(), value.applyAsDouble(sample)))
                         .toList());
@@ -107,7 +108,7 @@ public final class RunPicture {
         double worst = points.isEmpty() ? 90 : Math.max(90, points.getLast().x());
         double least = points.isEmpty() ? 1 : points.getFirst().y();
         double most = points.isEmpty() ? 10 : points.getLast().y();
-        Series line = new Series("longest " + longest(curve), Ink.BLUE, points);
+        Series line = new Series("longest " + longest(curve), Palette.BLUE, points);
         return new LineChart(
                 "latency by percentile, µs",
                 Axis.percentiles(worst),

@@ -1,10 +1,11 @@
 package io.carillon.bench.scenario;
 
 import io.carillon.bench.client.ConnectStorm;
-import io.carillon.bench.client.Idler;
+import io.carillon.bench.client.IdleClient;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.Report;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -21,12 +22,12 @@ public final class ConnectScenario implements Scenario {
     public Report run(Run run) throws LoadException, IOException {
         Settings settings = run.settings();
         // One alone first: what is wrong with the settings fails here and says why.
-        List<Idler> first =
-                List.of(new Idler(run.loops().loop(0), run.transientClient("first", 0)));
+        List<IdleClient> first =
+                List.of(new IdleClient(run.loops().loop(0), run.transientClient("first", 0)));
         run.connect(first);
         run.disconnect(first);
 
-        Storms storms = new Storms(run);
+        ConnectStorms storms = new ConnectStorms(run);
         storms.onEach(ConnectStorm::start);
         pass(run, storms, "warm-up", settings.warmupSeconds());
         run.loops().onEach(loop -> loop.latency().clear());
@@ -45,7 +46,8 @@ public final class ConnectScenario implements Scenario {
         return report;
     }
 
-    private static void pass(Run run, Storms storms, String phase, int seconds) throws IOException {
+    private static void pass(Run run, ConnectStorms storms, String phase, int seconds)
+            throws IOException {
         Handshakes last = Handshakes.now(run, storms);
         for (int i = 0; i < seconds && !run.interruption().await(1_000); i++) {
             Handshakes now = Handshakes.now(run, storms);
@@ -66,7 +68,7 @@ public final class ConnectScenario implements Scenario {
                         now.measurement().broker().residentBytes() >> 20));
     }
 
-    private static void awaitLastAnswers(Run run, Storms storms) {
+    private static void awaitLastAnswers(Run run, ConnectStorms storms) {
         for (int i = 0; i < LAST_ANSWERS_SECONDS * LOOKS_PER_SECOND; i++) {
             if (storms.count().connecting() == 0
                     || run.interruption().await(1_000 / LOOKS_PER_SECOND)) {
@@ -75,7 +77,7 @@ public final class ConnectScenario implements Scenario {
         }
     }
 
-    private static void reportFailures(Run run, Report report, Storms.Count total) {
+    private static void reportFailures(Run run, Report report, ConnectStorms.Count total) {
         report.add("failed", "failed", total.failed())
                 .add("unanswered", "unanswered at the end", (long) total.connecting());
         if (total.failed() > 0) {

@@ -1,12 +1,13 @@
 package io.carillon.bench.scenario;
 
 import io.carillon.bench.report.Report;
+
 import java.io.IOException;
 
 /** How many connections have come about at a moment, or between two. */
-record Handshakes(Measurement measurement, Storms.Count count, long full, long resumed) {
+record Handshakes(Measurement measurement, ConnectStorms.Count count, long full, long resumed) {
 
-    static Handshakes now(Run run, Storms storms) throws IOException {
+    static Handshakes now(Run run, ConnectStorms storms) throws IOException {
         return new Handshakes(
                 Measurement.now(run),
                 storms.count(),
@@ -17,7 +18,7 @@ record Handshakes(Measurement measurement, Storms.Count count, long full, long r
     Handshakes since(Handshakes earlier) {
         return new Handshakes(
                 measurement.since(earlier.measurement),
-                new Storms.Count(
+                new ConnectStorms.Count(
                         count.connected() - earlier.count.connected(),
                         count.failed() - earlier.count.failed(),
                         count.connecting()),

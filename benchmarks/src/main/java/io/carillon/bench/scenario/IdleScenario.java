@@ -1,10 +1,11 @@
 package io.carillon.bench.scenario;
 
-import io.carillon.bench.client.Idler;
+import io.carillon.bench.client.IdleClient;
 import io.carillon.bench.client.LoadException;
+import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.ProcessUsage;
 import io.carillon.bench.report.Report;
-import io.carillon.bench.report.Tally;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,56 +21,56 @@ public final class IdleScenario implements Scenario {
     @Override
     public Report run(Run run) throws LoadException, IOException {
         Settings settings = run.settings();
-        List<Idler> idlers = new ArrayList<>();
+        List<IdleClient> idleClients = new ArrayList<>();
         for (int i = 0; i < settings.connections(); i++) {
-            idlers.add(new Idler(run.loops().loop(i), run.transientClient("i", i)));
+            idleClients.add(new IdleClient(run.loops().loop(i), run.transientClient("i", i)));
         }
         Measurement before = Measurement.now(run);
-        run.connect(idlers);
+        run.connect(idleClients);
         Measurement opened = Measurement.now(run);
-        print("open", idlers.size(), opened);
-        hold(run, idlers.size(), opened);
+        print("open", idleClients.size(), opened);
+        hold(run, idleClients.size(), opened);
         Measurement after = Measurement.now(run);
-        long answered = ask(run, idlers);
+        long answered = ask(run, idleClients);
 
         Report report =
                 new Report()
-                        .add("connections", "connections", idlers.size())
+                        .add("connections", "connections", idleClients.size())
                         .add(
                                 "connectionsPerSecond",
                                 "opened per second",
-                                opened.since(before).perSecond(idlers.size()))
-                        .add("closed", "closed by the broker", after.tally().closed())
+                                opened.since(before).perSecond(idleClients.size()))
+                        .add("closed", "closed by the broker", after.snapshot().closed())
                         .add("answered", "answered a ping at the end", answered);
-        if (answered < idlers.size()) {
-            report.fault(idlers.size() - answered + " connections are lost");
+        if (answered < idleClients.size()) {
+            report.fault(idleClients.size() - answered + " connections are lost");
         }
         if (!settings.brokerPids().isEmpty()) {
-            reportBroker(report, before, opened, after, idlers.size());
+            reportBroker(report, before, opened, after, idleClients.size());
         }
-        run.disconnect(idlers);
+        run.disconnect(idleClients);
         run.loops().firstFault().ifPresent(report::fault);
         return report;
     }
 
     /** How many connections still have a broker at their other end, which only they can tell. */
-    private static long ask(Run run, List<Idler> idlers) {
-        run.onEach(idlers, Idler::ping);
-        long answered = answered(run, idlers);
+    private static long ask(Run run, List<IdleClient> idleClients) {
+        run.onEach(idleClients, IdleClient::ping);
+        long answered = answered(run, idleClients);
         for (int waited = 0;
-                answered < idlers.size() && waited < ANSWERS_SECONDS * 1_000;
+                answered < idleClients.size() && waited < ANSWERS_SECONDS * 1_000;
                 waited += LOOK_EVERY_MILLIS) {
             if (run.interruption().await(LOOK_EVERY_MILLIS)) {
                 break;
             }
-            answered = answered(run, idlers);
+            answered = answered(run, idleClients);
         }
         return answered;
     }
 
-    private static long answered(Run run, List<Idler> idlers) {
+    private static long answered(Run run, List<IdleClient> idleClients) {
         LongAdder answered = new LongAdder();
-        run.onEach(idlers, idler -> answered.add(idler.answered() ? 1 : 0));
+        run.onEach(idleClients, idleClient -> answered.add(idleClient.answered() ? 1 : 0));
         return answered.sum();
     }
 
@@ -82,8 +83,8 @@ public final class IdleScenario implements Scenario {
             Measurement now = Measurement.now(run);
             run.samples().add(now.sample("hold", run.samples().second(now.nanos()), last));
             last = now;
-            Tally tally = now.tally();
-            print("hold", connections - tally.closed(), now);
+            CounterSnapshot snapshot = now.snapshot();
+            print("hold", connections - snapshot.closed(), now);
         }
     }
 

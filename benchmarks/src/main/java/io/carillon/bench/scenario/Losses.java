@@ -1,7 +1,7 @@
 package io.carillon.bench.scenario;
 
 import io.carillon.bench.client.Subscriber;
-import io.carillon.bench.report.Ledger;
+import io.carillon.bench.report.DeliveryCheck;
 import io.carillon.bench.report.Report;
 
 /** Lost, doubled and reordered messages, summed over subscribers. Any thread. */
@@ -16,15 +16,15 @@ final class Losses {
 
     /** Adds what one subscriber saw of publishers that sent so many messages each. */
     synchronized void add(Subscriber subscriber, long[] sent) {
-        Ledger ledger = subscriber.ledger();
+        DeliveryCheck deliveryCheck = subscriber.deliveryCheck();
         long missing = 0;
-        for (int i = 0; i < ledger.publishers(); i++) {
-            missing += ledger.lost(i, sent[subscriber.first() + i]);
+        for (int i = 0; i < deliveryCheck.publishers(); i++) {
+            missing += deliveryCheck.lost(i, sent[subscriber.first() + i]);
         }
         lost += missing;
         promised += subscriber.qos() > 0 ? missing : 0;
-        doubled += ledger.doubled();
-        reordered += ledger.reordered();
+        doubled += deliveryCheck.doubled();
+        reordered += deliveryCheck.reordered();
     }
 
     /** Messages that did not come, yet. */

@@ -1,20 +1,21 @@
 package io.carillon.bench.scenario;
 
+import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.ProcessUsage;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.Sample;
-import io.carillon.bench.report.Tally;
+
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /** The state of things at a moment, or what happened between two. */
-record Measurement(long nanos, Tally tally, ProcessUsage broker, long ownCpuNanos) {
+record Measurement(long nanos, CounterSnapshot snapshot, ProcessUsage broker, long ownCpuNanos) {
     /** The state of things now. */
     static Measurement now(Run run) throws IOException {
         return new Measurement(
                 System.nanoTime(),
-                run.loops().tally(),
+                run.loops().snapshot(),
                 ProcessUsage.of(run.settings().brokerPids()),
                 OwnProcess.cpuNanos());
     }
@@ -22,7 +23,7 @@ record Measurement(long nanos, Tally tally, ProcessUsage broker, long ownCpuNano
     Measurement since(Measurement earlier) {
         return new Measurement(
                 nanos - earlier.nanos,
-                tally.since(earlier.tally),
+                snapshot.since(earlier.snapshot),
                 broker.since(earlier.broker),
                 ownCpuNanos - earlier.ownCpuNanos);
     }
@@ -45,17 +46,17 @@ record Measurement(long nanos, Tally tally, ProcessUsage broker, long ownCpuNano
         return new Sample(
                 atSecond,
                 phase,
-                step.perSecond(step.tally().sent()),
-                step.perSecond(step.tally().acknowledged()),
-                step.perSecond(step.tally().delivered()),
+                step.perSecond(step.snapshot().sent()),
+                step.perSecond(step.snapshot().acknowledged()),
+                step.perSecond(step.snapshot().delivered()),
                 step.brokerCores(),
                 broker.residentBytes());
     }
 
     /** The same with the time of the last delivery, if there was one. */
     Measurement atLastDelivery() {
-        long then = tally.lastDeliveryNanos();
-        return new Measurement(then == 0 ? nanos : then, tally, broker, ownCpuNanos);
+        long then = snapshot.lastDeliveryNanos();
+        return new Measurement(then == 0 ? nanos : then, snapshot, broker, ownCpuNanos);
     }
 
     /** The broker's CPU time for each of so many messages, in microseconds. */

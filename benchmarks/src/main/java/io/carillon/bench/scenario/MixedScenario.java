@@ -3,6 +3,7 @@ package io.carillon.bench.scenario;
 import io.carillon.bench.client.FilterHolder;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.report.Report;
+
 import java.io.IOException;
 import java.util.List;
 
@@ -16,7 +17,7 @@ public final class MixedScenario implements Scenario {
     public Report run(Run run) throws LoadException, IOException {
         List<FilterHolder> holders = WildcardsScenario.holders(run);
         run.connect(holders);
-        Background background = new Background(run);
+        BackgroundLoad background = new BackgroundLoad(run);
         background.start();
         Report report;
         try {
@@ -33,7 +34,7 @@ public final class MixedScenario implements Scenario {
     private static Traffic traffic(Run run) {
         TrafficBuilder builder = new TrafficBuilder(run);
         for (int qos = 0; qos <= 2; qos++) {
-            builder.pairs("q" + qos + "-", QuietFilters.TOPIC_END, qos);
+            builder.pairs("q" + qos + "-", NonMatchingFilters.TOPIC_END, qos);
         }
         return builder.fanOut("fan/", 0).shared("shared/", 1).build();
     }

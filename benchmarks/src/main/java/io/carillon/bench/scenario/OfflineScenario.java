@@ -1,12 +1,13 @@
 package io.carillon.bench.scenario;
 
 import io.carillon.bench.client.Client;
-import io.carillon.bench.client.Idler;
+import io.carillon.bench.client.IdleClient;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.client.Publisher;
 import io.carillon.bench.client.Subscriber;
 import io.carillon.bench.report.DiskSync;
 import io.carillon.bench.report.Report;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public final class OfflineScenario implements Scenario {
         Measurement drained = Measurement.now(run).atLastDelivery().since(connected);
 
         reportEnqueue(report, settings, queued);
-        report.add("drained", "drained", run.loops().tally().delivered());
+        report.add("drained", "drained", run.loops().snapshot().delivered());
         reportDrain(report, settings, drained);
         traffic.losses().report(report);
         traffic.disconnect();
@@ -61,7 +62,7 @@ public final class OfflineScenario implements Scenario {
     }
 
     private static void reportEnqueue(Report report, Settings settings, Measurement measured) {
-        long publishes = measured.tally().acknowledged();
+        long publishes = measured.snapshot().acknowledged();
         long entries = publishes * settings.sessions();
         report.add("enqueued", "enqueued", entries)
                 .add("publishedPerSecond", "published per second", measured.perSecond(publishes))
@@ -74,7 +75,7 @@ public final class OfflineScenario implements Scenario {
     }
 
     private static void reportDrain(Report report, Settings settings, Measurement measured) {
-        long messages = measured.tally().delivered();
+        long messages = measured.snapshot().delivered();
         report.add("drainedPerSecond", "drained per second", measured.perSecond(messages));
         measured.reportCpu(report, settings, "drain", messages);
     }
@@ -109,9 +110,9 @@ public final class OfflineScenario implements Scenario {
 
     /** Ends the sessions, so that the broker is as it was. */
     private static void forget(Run run, int sessions) throws LoadException {
-        List<Idler> clients = new ArrayList<>();
+        List<IdleClient> clients = new ArrayList<>();
         for (int i = 0; i < sessions; i++) {
-            clients.add(new Idler(run.loops().loop(i), run.transientClient("s", i)));
+            clients.add(new IdleClient(run.loops().loop(i), run.transientClient("s", i)));
         }
         leave(run, clients);
     }

@@ -3,9 +3,10 @@ package io.carillon.bench.scenario;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.client.LoadLoop;
 import io.carillon.bench.client.Publisher;
+import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.Report;
-import io.carillon.bench.report.Tally;
+
 import java.io.IOException;
 import java.util.function.Function;
 
@@ -70,11 +71,11 @@ public final class OnlineScenario implements Scenario {
         Latency lateness = run.loops().lateness();
         progress.untilQuiet("settle");
 
-        Tally tally = measured.tally();
-        long delivered = tally.delivered();
+        CounterSnapshot snapshot = measured.snapshot();
+        long delivered = snapshot.delivered();
         report.add("seconds", "seconds measured", measured.seconds())
                 .add("connections", "connections", traffic.clients())
-                .add("sentPerSecond", "sent per second", measured.perSecond(tally.sent()))
+                .add("sentPerSecond", "sent per second", measured.perSecond(snapshot.sent()))
                 .add("delivered", "delivered", delivered)
                 .add("deliveredPerSecond", "delivered per second", measured.perSecond(delivered));
         measured.reportCpu(report, settings, "", delivered);

@@ -1,6 +1,7 @@
 package io.carillon.bench.scenario;
 
 import io.carillon.bench.report.Sample;
+
 import java.io.IOException;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +57,7 @@ final class Progress {
             if (run.interruption().await(LOOK_EVERY_MILLIS)) {
                 return;
             }
-            long now = run.loops().tally().moves();
+            long now = run.loops().snapshot().moves();
             quietLooks = now == moved ? quietLooks + 1 : 0;
             moved = now;
             if (++looks % LOOKS_PER_SECOND == 0) {

@@ -5,6 +5,7 @@ import io.carillon.bench.client.LoadException;
 import io.carillon.bench.client.RetainedPublisher;
 import io.carillon.bench.client.RetainedReader;
 import io.carillon.bench.report.Report;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ public final class RetainedScenario implements Scenario {
         begin = Measurement.now(run);
         onEach(run, readers, RetainedReader::look);
         long wanted = topics * readers.size();
-        until(run, () -> run.loops().tally().delivered() >= wanted);
+        until(run, () -> run.loops().snapshot().delivered() >= wanted);
         Measurement got = Measurement.now(run).atLastDelivery();
         report(report, settings, "got", got.since(begin), wanted);
         check(run, report, readers, wanted);
@@ -127,7 +128,7 @@ public final class RetainedScenario implements Scenario {
             if (run.interruption().await(LOOK_EVERY_MILLIS)) {
                 return;
             }
-            long now = run.loops().tally().moves();
+            long now = run.loops().snapshot().moves();
             quiet = now == moved ? quiet + 1 : 0;
             moved = now;
         }

@@ -4,9 +4,12 @@ import io.carillon.bench.client.Client;
 import io.carillon.bench.client.Identity;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.client.LoadLoops;
+import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.Samples;
-import io.carillon.bench.report.Tally;
+
+import org.jspecify.annotations.Nullable;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -16,7 +19,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the scenarios share: settings, event loops, and names that no other run uses.
@@ -147,10 +149,10 @@ public record Run(
 
     /** Adds what the connections have to complain about. */
     void reportFaults(Report report) {
-        Tally tally = loops.tally();
-        report.add("refused", "refused by reason code", tally.refused())
-                .add("foreign", "messages of others", tally.foreign())
-                .add("stalls", "windows opened by the clock", tally.stalls());
+        CounterSnapshot snapshot = loops.snapshot();
+        report.add("refused", "refused by reason code", snapshot.refused())
+                .add("foreign", "messages of others", snapshot.foreign())
+                .add("stalls", "windows opened by the clock", snapshot.stalls());
         loops.firstFault().ifPresent(report::fault);
     }
 

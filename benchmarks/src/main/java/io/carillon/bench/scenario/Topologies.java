@@ -10,10 +10,10 @@ final class Topologies {
         return new TrafficBuilder(run).pairs("", "", run.settings().qos()).build();
     }
 
-    /** Pairs on topics like those of {@link QuietFilters}. */
+    /** Pairs on topics like those of {@link NonMatchingFilters}. */
     static Traffic pairsAmongFilters(Run run) {
         return new TrafficBuilder(run)
-                .pairs("", QuietFilters.TOPIC_END, run.settings().qos())
+                .pairs("", NonMatchingFilters.TOPIC_END, run.settings().qos())
                 .build();
     }
 

@@ -2,9 +2,10 @@ package io.carillon.bench.scenario;
 
 import io.carillon.bench.client.Publisher;
 import io.carillon.bench.client.Subscriber;
-import io.carillon.bench.report.Ledger;
-import io.carillon.bench.report.MemberLedger;
-import io.carillon.bench.report.OwnLedger;
+import io.carillon.bench.report.DeliveryCheck;
+import io.carillon.bench.report.SharedDeliveryCheck;
+import io.carillon.bench.report.SubscriberDeliveryCheck;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,7 +39,7 @@ final class TrafficBuilder {
             int first = publishers.size();
             publisher(topic, qos, 1);
             List<Publisher> one = List.of(publishers.getLast());
-            subscriber(first, topic, qos, first, one, new OwnLedger(1));
+            subscriber(first, topic, qos, first, one, new SubscriberDeliveryCheck(1));
         }
         return this;
     }
@@ -73,10 +74,10 @@ final class TrafficBuilder {
                 publishers(settings.publishers(), topics, true, qos, settings.groups());
         for (int group = 0; group < settings.groups(); group++) {
             String filter = "$share/g" + group + "/" + topics + "+";
-            MemberLedger ledger = MemberLedger.first(heard.size(), span());
+            SharedDeliveryCheck deliveryCheck = SharedDeliveryCheck.first(heard.size(), span());
             for (int member = 0; member < settings.members(); member++) {
-                subscriber(group, filter, qos, first, heard, ledger);
-                ledger = ledger.next();
+                subscriber(group, filter, qos, first, heard, deliveryCheck);
+                deliveryCheck = deliveryCheck.next();
             }
         }
         return this;
@@ -96,7 +97,7 @@ final class TrafficBuilder {
     private TrafficBuilder everyone(List<Publisher> heard, String filter, int qos) {
         int first = heard.getFirst().number();
         for (int i = 0; i < subscriberCount(); i++) {
-            subscriber(i, filter, qos, first, heard, new OwnLedger(heard.size()));
+            subscriber(i, filter, qos, first, heard, new SubscriberDeliveryCheck(heard.size()));
         }
         return this;
     }
@@ -115,7 +116,12 @@ final class TrafficBuilder {
     }
 
     private void subscriber(
-            int loop, String filter, int qos, int first, List<Publisher> heard, Ledger ledger) {
+            int loop,
+            String filter,
+            int qos,
+            int first,
+            List<Publisher> heard,
+            DeliveryCheck deliveryCheck) {
         subscribers.add(
                 new Subscriber(
                         run.loops().loop(loop),
@@ -125,6 +131,6 @@ final class TrafficBuilder {
                         true,
                         first,
                         heard,
-                        ledger));
+                        deliveryCheck));
     }
 }

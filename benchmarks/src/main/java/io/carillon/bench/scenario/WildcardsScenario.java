@@ -3,6 +3,7 @@ package io.carillon.bench.scenario;
 import io.carillon.bench.client.FilterHolder;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.report.Report;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class WildcardsScenario implements Scenario {
         List<FilterHolder> holders = new ArrayList<>();
         int holderCount = Math.min(settings.connections(), settings.filters());
         for (List<String> filters :
-                new QuietFilters(run.topic(""), settings.pairs())
+                new NonMatchingFilters(run.topic(""), settings.pairs())
                         .dealt(settings.filters(), holderCount)) {
             int number = holders.size();
             holders.add(

@@ -8,11 +8,13 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+
 import javax.net.ssl.SSLException;
 
 /** TLS under all clients, by BoringSSL where it loads, else by Java's own engine. Any thread. */
@@ -33,7 +35,7 @@ final class TlsLayer {
     }
 
     static TlsLayer of(TlsSettings settings) throws TransportException {
-        CountingTrust trust = new CountingTrust(Trust.of(settings));
+        CountingTrust trust = new CountingTrust(TrustManagers.of(settings));
         SslContextBuilder builder =
                 SslContextBuilder.forClient()
                         .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
@@ -53,7 +55,8 @@ final class TlsLayer {
         } catch (IllegalArgumentException e) {
             throw new TransportException(
                     "%s and %s are no certificate with its key: %s. The key is to be PKCS #8 as PEM"
-                                    .formatted(certificate, key, Trouble.root(e).getMessage())
+                                    .formatted(
+                                            certificate, key, TransportErrors.root(e).getMessage())
                             + " without a password: openssl pkcs8 -topk8 -nocrypt makes it so",
                     e);
         }
@@ -65,7 +68,7 @@ final class TlsLayer {
             }
             return new TlsLayer(context, trust, settings.resume());
         } catch (SSLException | IllegalArgumentException e) {
-            throw new TransportException("TLS cannot be set up: " + Trouble.root(e), e);
+            throw new TransportException("TLS cannot be set up: " + TransportErrors.root(e), e);
         }
     }
 

@@ -3,8 +3,10 @@ package io.carillon.bench.transport;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
-import java.net.InetSocketAddress;
+
 import org.jspecify.annotations.Nullable;
+
+import java.net.InetSocketAddress;
 
 /** Lays TLS and WebSocket under a client, where they were asked for. Any thread. */
 public final class Transport {
@@ -68,7 +70,7 @@ public final class Transport {
             if (webSocket != null) {
                 webSocket.addTo(channel.pipeline(), to);
             }
-            channel.pipeline().addLast(new Explainer(), client);
+            channel.pipeline().addLast(new TransportErrorHandler(), client);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketClientProtocolHandler;
+
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -37,7 +38,7 @@ final class WebSocketLayer {
                 new HttpClientCodec(),
                 new HttpObjectAggregator(RESPONSE_BYTES_MAX),
                 new WebSocketClientProtocolHandler(configs.computeIfAbsent(to, this::config)),
-                new WebSocketBytes());
+                new WebSocketCodec());
     }
 
     private WebSocketClientProtocolConfig config(InetSocketAddress to) {

@@ -1,7 +1,7 @@
 package io.carillon.check.campaign;
 
 import io.carillon.bench.report.Machine;
-import io.carillon.check.nemesis.FaultKind.Takes;
+import io.carillon.check.nemesis.FaultKind.Requirement;
 import io.carillon.compare.CompareException;
 import io.carillon.nodes.ClockTrial;
 
@@ -142,14 +142,18 @@ public final class CampaignMain implements Callable<Integer> {
     }
 
     private Figures runRounds(Figures before) throws CompareException, InterruptedException {
-        Set<Takes> having = plain ? EnumSet.of(Takes.NOTHING) : availableOnThisMachine();
+        Set<Requirement> enabled =
+                plain ? EnumSet.of(Requirement.NOTHING) : availableOnThisMachine();
         List<String> flags =
-                having.stream().filter(each -> each != Takes.NOTHING).map(Takes::option).toList();
+                enabled.stream()
+                        .filter(each -> each != Requirement.NOTHING)
+                        .map(Requirement::option)
+                        .toList();
         List<String> options = Stream.concat(flags.stream(), roundOptions.stream()).toList();
         Path checker = home.resolve("bin/carillon-check").toAbsolutePath().normalize();
         Campaign campaign =
                 new Campaign(
-                        new Rounds(seed, having, options),
+                        new Rounds(seed, enabled, options),
                         new RoundProcess(checker, work),
                         this::write,
                         System::nanoTime);
@@ -157,13 +161,13 @@ public final class CampaignMain implements Callable<Integer> {
         return campaign.run(begun, first, (long) (hours * NANOS_PER_HOUR));
     }
 
-    private Set<Takes> availableOnThisMachine() throws InterruptedException {
-        Set<Takes> available = Takes.given();
+    private Set<Requirement> availableOnThisMachine() throws InterruptedException {
+        Set<Requirement> available = Requirement.given();
         try {
             ClockTrial.run(work.resolve("clock-trial"));
         } catch (CompareException e) {
             System.err.println("carillon-check: no clock will be wrong, as " + e.getMessage());
-            available.remove(Takes.CLOCKS);
+            available.remove(Requirement.CLOCKS);
         }
         return available;
     }

@@ -5,6 +5,7 @@ import io.carillon.check.campaign.Figures.Faults;
 import io.carillon.check.campaign.Figures.Finding;
 import io.carillon.check.campaign.Figures.Promise;
 import io.carillon.compare.CompareException;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,18 +69,18 @@ final class FiguresFile {
      * @throws CompareException if the file holds something else
      */
     static Figures read(Path file) throws CompareException {
-        Tree tree = Tree.read(file);
+        JsonObject tree = JsonObject.read(file);
         Map<String, Faults> faults = new LinkedHashMap<>();
-        for (Map.Entry<String, Tree> each : tree.treesByKey("faults").entrySet()) {
-            Tree of = each.getValue();
+        for (Map.Entry<String, JsonObject> each : tree.treesByKey("faults").entrySet()) {
+            JsonObject of = each.getValue();
             faults.put(each.getKey(), new Faults(of.numbers(RECOVERED), of.numbers(MISSED)));
         }
         Map<String, Promise> promises = new LinkedHashMap<>();
-        for (Map.Entry<String, Tree> each : tree.treesByKey("promises").entrySet()) {
+        for (Map.Entry<String, JsonObject> each : tree.treesByKey("promises").entrySet()) {
             promises.put(each.getKey(), promise(each.getValue()));
         }
         List<Finding> findings = new ArrayList<>();
-        for (Tree each : tree.trees("findings")) {
+        for (JsonObject each : tree.trees("findings")) {
             findings.add(finding(each));
         }
         return new Figures(
@@ -94,12 +95,12 @@ final class FiguresFile {
                 findings);
     }
 
-    private static Promise promise(Tree tree) throws CompareException {
+    private static Promise promise(JsonObject tree) throws CompareException {
         return new Promise(
                 tree.number("checked"), tree.number("violations"), tree.number("rounds"));
     }
 
-    private static Finding finding(Tree tree) throws CompareException {
+    private static Finding finding(JsonObject tree) throws CompareException {
         return new Finding(
                 tree.text("round"),
                 tree.truth("decided"),

@@ -4,6 +4,7 @@ import io.carillon.check.campaign.Figures.Faults;
 import io.carillon.check.campaign.Figures.Finding;
 import io.carillon.check.campaign.Figures.Promise;
 import io.carillon.compare.CompareException;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +19,12 @@ final class RoundFigures {
      *
      * @param verdict as the checker wrote it
      */
-    static Figures decided(Round round, long wallMillis, Tree verdict, String again, String folder)
+    static Figures decided(
+            Round round, long wallMillis, JsonObject verdict, String again, String folder)
             throws CompareException {
         Map<String, Promise> promises = new TreeMap<>();
         List<String> broken = new ArrayList<>();
-        for (Tree each : verdict.trees("promises")) {
+        for (JsonObject each : verdict.trees("promises")) {
             String promise = each.text("promise");
             long times = each.number("violations");
             promises.put(promise, new Promise(each.number("checked"), times, times > 0 ? 1 : 0));
@@ -44,14 +46,14 @@ final class RoundFigures {
                         : List.of(new Finding(round.toString(), true, broken, again, folder)));
     }
 
-    private static String first(Tree promise) throws CompareException {
-        List<Tree> first = promise.trees("first");
+    private static String first(JsonObject promise) throws CompareException {
+        List<JsonObject> first = promise.trees("first");
         return first.isEmpty() ? "" : first.getFirst().text("what");
     }
 
-    private static Map<String, Faults> faults(Tree verdict) throws CompareException {
+    private static Map<String, Faults> faults(JsonObject verdict) throws CompareException {
         Map<String, Faults> faults = new TreeMap<>();
-        for (Tree fault : verdict.trees("faults")) {
+        for (JsonObject fault : verdict.trees("faults")) {
             List<Long> millis = List.of(fault.number("millis"));
             faults.merge(
                     fault.text("kind"),

@@ -1,6 +1,9 @@
 package io.carillon.check.campaign;
 
 import io.carillon.compare.CompareException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +14,6 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each round as a process of its own, so that nothing of a round is left to the next one. Of a
@@ -53,7 +55,7 @@ final class RoundProcess implements Runner {
             int exit = exit(round, folder);
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
             if (exit == KEPT || exit == BROKEN) {
-                Tree verdict = Tree.read(folder.resolve("verdict.json"));
+                JsonObject verdict = JsonObject.read(folder.resolve("verdict.json"));
                 figures = RoundFigures.decided(round, millis, verdict, again, folder.toString());
                 if (exit == KEPT) {
                     delete(folder, _ -> true);

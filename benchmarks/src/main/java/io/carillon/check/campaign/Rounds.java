@@ -1,7 +1,8 @@
 package io.carillon.check.campaign;
 
 import io.carillon.check.nemesis.FaultKind;
-import io.carillon.check.nemesis.FaultKind.Takes;
+import io.carillon.check.nemesis.FaultKind.Requirement;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,10 +13,10 @@ import java.util.Set;
  * The rounds of a campaign. Each is drawn from the campaign's seed and its own number alone, so
  * that any of them can be had without those before.
  *
- * @param having what the nodes get, so that it can be made to fail
+ * @param enabled what the nodes get, so that it can be made to fail
  * @param more options that all rounds have
  */
-record Rounds(long seed, Set<Takes> having, List<String> more) {
+record Rounds(long seed, Set<Requirement> enabled, List<String> more) {
     private static final List<Integer> NODES = List.of(1, 3, 3, 5);
     private static final List<Integer> REPLICAS_OF_THREE = List.of(3, 3, 3, 3, 2);
     private static final List<Integer> REPLICAS_OF_FIVE = List.of(3, 5);
@@ -30,7 +31,7 @@ record Rounds(long seed, Set<Takes> having, List<String> more) {
     private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
 
     Rounds {
-        having = Set.copyOf(having);
+        enabled = Set.copyOf(enabled);
         more = List.copyOf(more);
     }
 
@@ -61,7 +62,7 @@ record Rounds(long seed, Set<Takes> having, List<String> more) {
 
     private List<FaultKind> faults(int nodes, int replicas, Fsync fsync, Random random) {
         List<FaultKind> survived =
-                FaultKind.all(nodes, having).stream()
+                FaultKind.all(nodes, enabled).stream()
                         .filter(kind -> fsync.survives(kind, replicas))
                         .toList();
         List<FaultKind> drawn = new ArrayList<>(survived);

@@ -2,6 +2,7 @@ package io.carillon.check.campaign;
 
 import io.carillon.compare.CompareException;
 import io.carillon.compare.MarkdownTable;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +17,7 @@ final class SideBySide {
     private static final String NOT_TRIED = "–";
 
     /** By faults, then by broker. */
-    private final Map<String, Map<String, Tree>> verdicts = new LinkedHashMap<>();
+    private final Map<String, Map<String, JsonObject>> verdicts = new LinkedHashMap<>();
 
     private SideBySide() {}
 
@@ -33,40 +34,40 @@ final class SideBySide {
             if (equals < 1) {
                 throw new CompareException("--table takes NAME=FILE, not '" + each + "'");
             }
-            Tree verdict = Tree.read(Path.of(each.substring(equals + 1)));
+            JsonObject verdict = JsonObject.read(Path.of(each.substring(equals + 1)));
             String faults = String.join(", ", verdict.tree("settings").texts("faults"));
             table.verdicts
                     .computeIfAbsent(faults.isEmpty() ? "none" : faults, _ -> new LinkedHashMap<>())
                     .put(each.substring(0, equals), verdict);
         }
         StringBuilder text = new StringBuilder();
-        for (Map.Entry<String, Map<String, Tree>> each : table.verdicts.entrySet()) {
+        for (Map.Entry<String, Map<String, JsonObject>> each : table.verdicts.entrySet()) {
             text.append("\n## Faults: ").append(each.getKey()).append('\n');
             text.append(table(each.getValue()));
         }
         return text.toString();
     }
 
-    private static String table(Map<String, Tree> brokers) throws CompareException {
+    private static String table(Map<String, JsonObject> brokers) throws CompareException {
         List<String> head = new ArrayList<>(List.of("Broken of checked"));
         head.addAll(brokers.keySet());
         MarkdownTable table = new MarkdownTable(1, head.toArray(String[]::new));
         Set<String> promises = new LinkedHashSet<>();
-        for (Tree verdict : brokers.values()) {
-            for (Tree promise : verdict.trees("promises")) {
+        for (JsonObject verdict : brokers.values()) {
+            for (JsonObject promise : verdict.trees("promises")) {
                 promises.add(promise.text("promise"));
             }
         }
         for (String promise : promises) {
             List<String> row = new ArrayList<>(List.of(promise));
-            for (Tree verdict : brokers.values()) {
+            for (JsonObject verdict : brokers.values()) {
                 row.add(cell(verdict, promise));
             }
             table.row(row);
         }
         for (String event : List.of("FaultBegan", "Acknowledged", "Delivered")) {
             List<String> row = new ArrayList<>(List.of(words(event)));
-            for (Tree verdict : brokers.values()) {
+            for (JsonObject verdict : brokers.values()) {
                 row.add(count(verdict.numbersByKey("events").getOrDefault(event, 0L)));
             }
             table.row(row);
@@ -82,8 +83,8 @@ final class SideBySide {
         };
     }
 
-    private static String cell(Tree verdict, String promise) throws CompareException {
-        for (Tree each : verdict.trees("promises")) {
+    private static String cell(JsonObject verdict, String promise) throws CompareException {
+        for (JsonObject each : verdict.trees("promises")) {
             if (each.text("promise").equals(promise)) {
                 long checked = each.number("checked");
                 long violations = each.number("violations");

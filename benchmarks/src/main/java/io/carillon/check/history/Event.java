@@ -41,7 +41,7 @@ public sealed interface Event {
     record Accepted(long nanos, String client, int connection, boolean sessionPresent)
             implements OfClient {}
 
-    record Ended(long nanos, String client, int connection, Ending how) implements OfClient {}
+    record Ended(long nanos, String client, int connection, CloseReason how) implements OfClient {}
 
     record SubscribeSent(long nanos, String client, int connection, String filter, int qos)
             implements OfClient {}
@@ -112,7 +112,7 @@ public sealed interface Event {
      *
      * @param drained false if no client has come yet, true once all that they had is taken away
      */
-    record Held(long nanos, int node, Measure measure, long amount, boolean drained)
+    record Held(long nanos, int node, Resource measure, long amount, boolean drained)
             implements Event {}
 
     /**

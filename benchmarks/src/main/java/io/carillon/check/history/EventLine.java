@@ -90,11 +90,11 @@ final class EventLine {
         if (type == boolean.class) {
             return Boolean.parseBoolean(word);
         }
-        if (type == Ending.class) {
-            return Ending.valueOf(word);
+        if (type == CloseReason.class) {
+            return CloseReason.valueOf(word);
         }
-        if (type == Measure.class) {
-            return Measure.valueOf(word);
+        if (type == Resource.class) {
+            return Resource.valueOf(word);
         }
         // The same client and topic a million times is one string.
         return type == Phase.class ? Phase.valueOf(word) : word.intern();

@@ -2,6 +2,7 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.history.HistoryFile;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,26 +21,26 @@ public final class Judge {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Messages messages = new Messages();
-    private final Calm calm = new Calm();
+    private final FaultIntervals faultIntervals = new FaultIntervals();
     private final Filters filters = new Filters();
     private final Timeline timeline = new Timeline(messages);
     private final List<Recovery> recoveries = new ArrayList<>();
-    private final Recovered recovered = new Recovered(recoveries::add);
+    private final RecoveryTracker recovered = new RecoveryTracker(recoveries::add);
     private final Map<Rule, Findings> rules = new LinkedHashMap<>();
     private final Map<String, Long> events = new TreeMap<>();
 
     private Judge() {
         rule(findings -> new DurableDeliveryRule(messages, filters, findings));
-        rule(findings -> new Once(messages, findings));
-        rule(findings -> new Order(messages, findings));
-        rule(findings -> new OneConnection(messages, calm, findings));
-        rule(SessionPresent::new);
-        rule(findings -> new TransientDeliveryRule(messages, filters, calm, findings));
-        rule(findings -> new Retained(messages, findings));
-        rule(findings -> new WillsFired(messages, calm, findings));
-        rule(findings -> new Shared(messages, filters, calm, findings));
-        rule(Served::new);
-        rule(Drained::new);
+        rule(findings -> new ExactlyOnceRule(messages, findings));
+        rule(findings -> new OrderRule(messages, findings));
+        rule(findings -> new SingleConnectionRule(messages, faultIntervals, findings));
+        rule(SessionPresentRule::new);
+        rule(findings -> new TransientDeliveryRule(messages, filters, faultIntervals, findings));
+        rule(findings -> new RetainedRule(messages, findings));
+        rule(findings -> new WillRule(messages, faultIntervals, findings));
+        rule(findings -> new SharedDeliveryRule(messages, filters, faultIntervals, findings));
+        rule(AvailabilityRule::new);
+        rule(DrainRule::new);
     }
 
     private void rule(Function<Findings, Rule> maker) {
@@ -70,7 +71,7 @@ public final class Judge {
     private void see(Event event) {
         events.merge(event.getClass().getSimpleName(), 1L, Long::sum);
         messages.see(event);
-        calm.see(event);
+        faultIntervals.see(event);
         timeline.see(event);
         recovered.see(event);
         rules.keySet().forEach(rule -> rule.see(event));

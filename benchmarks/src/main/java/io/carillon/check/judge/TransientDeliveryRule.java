@@ -2,6 +2,7 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.judge.Messages.Message;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -19,22 +20,23 @@ final class TransientDeliveryRule implements Rule {
 
     private final Messages messages;
     private final Filters filters;
-    private final Calm calm;
+    private final FaultIntervals faultIntervals;
     private final Findings findings;
     private final Map<Integer, Boolean> durable = new HashMap<>();
-    private final Map<Integer, Listening> open = new HashMap<>();
-    private final List<Listening> ended = new ArrayList<>();
+    private final Map<Integer, ActiveSubscription> open = new HashMap<>();
+    private final List<ActiveSubscription> ended = new ArrayList<>();
     private final Map<String, Map<String, Long>> off = new HashMap<>();
     private final Map<String, BitSet> got = new HashMap<>();
     private long checked;
 
     /** A subscription of a connection whose session ends with it. */
-    private record Listening(String client, String filter, long fromNanos, long toNanos) {}
+    private record ActiveSubscription(String client, String filter, long fromNanos, long toNanos) {}
 
-    TransientDeliveryRule(Messages messages, Filters filters, Calm calm, Findings findings) {
+    TransientDeliveryRule(
+            Messages messages, Filters filters, FaultIntervals faultIntervals, Findings findings) {
         this.messages = messages;
         this.filters = filters;
-        this.calm = calm;
+        this.faultIntervals = faultIntervals;
         this.findings = findings;
     }
 
@@ -55,7 +57,8 @@ final class TransientDeliveryRule implements Rule {
                         && !Filters.isShared(sub.filter())) {
                     open.put(
                             sub.connection(),
-                            new Listening(sub.client(), sub.filter(), sub.nanos(), Long.MAX_VALUE));
+                            new ActiveSubscription(
+                                    sub.client(), sub.filter(), sub.nanos(), Long.MAX_VALUE));
                 }
             }
             case Event.UnsubscribeSent sent -> close(sent.connection(), sent.nanos());
@@ -69,9 +72,9 @@ final class TransientDeliveryRule implements Rule {
     }
 
     private void close(int connection, long nanos) {
-        Listening was = open.remove(connection);
+        ActiveSubscription was = open.remove(connection);
         if (was != null) {
-            ended.add(new Listening(was.client(), was.filter(), was.fromNanos(), nanos));
+            ended.add(new ActiveSubscription(was.client(), was.filter(), was.fromNanos(), nanos));
         }
     }
 
@@ -103,7 +106,7 @@ final class TransientDeliveryRule implements Rule {
         ended.forEach(this::listened);
     }
 
-    private void listened(Listening listening) {
+    private void listened(ActiveSubscription listening) {
         BitSet have = got.getOrDefault(listening.client(), new BitSet());
         for (Message message : messages.sentAfter(listening.fromNanos())) {
             if (message.sentNanos > listening.toNanos()) {
@@ -112,7 +115,7 @@ final class TransientDeliveryRule implements Rule {
             if (message.isAcknowledged()
                     && message.acknowledgedNanos < listening.toNanos() - MARGIN_NANOS
                     && filters.matches(listening.filter(), message.topic)
-                    && calm.between(
+                    && faultIntervals.between(
                             message.sentNanos - MARGIN_NANOS,
                             message.acknowledgedNanos + MARGIN_NANOS)) {
                 checked++;

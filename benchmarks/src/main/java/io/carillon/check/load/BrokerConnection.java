@@ -11,13 +11,15 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.InstantSource;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** One connection to a broker, packets in and out. Belongs to its event loop. */
 final class BrokerConnection extends ByteToMessageDecoder {
-    private final Owner owner;
+    private final Listener owner;
     private final int number;
     private final int node;
     private final PacketEncoder encoder;
@@ -27,7 +29,7 @@ final class BrokerConnection extends ByteToMessageDecoder {
     private long heardNanos;
 
     /** Who hears from it. */
-    interface Owner {
+    interface Listener {
         /** TCP connects; nothing has been said. */
         void opened(BrokerConnection connection);
 
@@ -37,7 +39,7 @@ final class BrokerConnection extends ByteToMessageDecoder {
         void closed(BrokerConnection connection);
     }
 
-    BrokerConnection(Owner owner, int number, int node, MqttVersion version) {
+    BrokerConnection(Listener owner, int number, int node, MqttVersion version) {
         this.owner = owner;
         this.number = number;
         this.node = node;

@@ -1,6 +1,6 @@
 package io.carillon.check.load;
 
-import io.carillon.check.history.Ending;
+import io.carillon.check.history.CloseReason;
 import io.carillon.check.history.Event;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
@@ -16,17 +16,19 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One client id: keeps being connected somewhere, moves, leaves and comes back as its plan says.
  * What it says while connected is in {@link Exchange} and {@link Subscriptions}. On the stage's
  * loop.
  */
-final class Client implements BrokerConnection.Owner {
+final class Client implements BrokerConnection.Listener {
     private static final long SESSION_EXPIRY_SECONDS = 86_400;
     private static final int ACCEPT_MILLIS = 8_000;
     private static final int GOODBYE_MILLIS = 1_500;
@@ -35,28 +37,28 @@ final class Client implements BrokerConnection.Owner {
     private static final int RETRY_MILLIS_MAX = 400;
     private static final int AWAY_MILLIS_MAX = 4_000;
 
-    private final Plan plan;
-    private final Stage stage;
+    private final ClientPlan plan;
+    private final LoadContext context;
     private final RandomGenerator random;
     private final Exchange exchange;
     private final Subscriptions subscriptions;
 
     /** How a connection will have ended that this client is about to end. */
-    private final Map<BrokerConnection, Ending> endings = new HashMap<>();
+    private final Map<BrokerConnection, CloseReason> endings = new HashMap<>();
 
     private @Nullable BrokerConnection opening;
     private @Nullable BrokerConnection current;
     private boolean away = true;
 
-    Client(Plan plan, Stage stage, RandomGenerator random) {
+    Client(ClientPlan plan, LoadContext context, RandomGenerator random) {
         this.plan = plan;
-        this.stage = stage;
+        this.context = context;
         this.random = random;
-        this.exchange = new Exchange(plan, stage);
-        this.subscriptions = new Subscriptions(plan, stage);
+        this.exchange = new Exchange(plan, context);
+        this.subscriptions = new Subscriptions(plan, context);
     }
 
-    Plan plan() {
+    ClientPlan plan() {
         return plan;
     }
 
@@ -82,13 +84,14 @@ final class Client implements BrokerConnection.Owner {
     }
 
     private void dial() {
-        BrokerConnection connection = stage.open(this, stage.brokers().any(random), plan.version());
+        BrokerConnection connection =
+                context.open(this, context.brokers().any(random), plan.version());
         opening = connection;
-        stage.in(
+        context.in(
                 ACCEPT_MILLIS,
                 () -> {
                     if (connection.equals(opening)) {
-                        end(connection, Ending.SILENT);
+                        end(connection, CloseReason.SILENT);
                     }
                 });
     }
@@ -105,12 +108,12 @@ final class Client implements BrokerConnection.Owner {
         BrokerConnection connection = leave(forGood);
         if (connection != null) {
             connection.send(new Disconnect(ReasonCode.SUCCESS, null));
-            endings.put(connection, Ending.GOODBYE);
-            stage.in(
+            endings.put(connection, CloseReason.GOODBYE);
+            context.in(
                     GOODBYE_MILLIS,
                     () -> {
                         if (endings.containsKey(connection)) {
-                            end(connection, Ending.GOODBYE_UNHEARD);
+                            end(connection, CloseReason.GOODBYE_UNHEARD);
                         }
                     });
         }
@@ -120,7 +123,7 @@ final class Client implements BrokerConnection.Owner {
     void drop() {
         BrokerConnection connection = leave(false);
         if (connection != null) {
-            end(connection, Ending.DROPPED);
+            end(connection, CloseReason.DROPPED);
         }
     }
 
@@ -133,7 +136,7 @@ final class Client implements BrokerConnection.Owner {
         current = null;
         away = true;
         if (!forGood) {
-            stage.in(random.nextInt(AWAY_MILLIS_MAX), this::come);
+            context.in(random.nextInt(AWAY_MILLIS_MAX), this::come);
         }
         return connection;
     }
@@ -143,7 +146,7 @@ final class Client implements BrokerConnection.Owner {
         BrokerConnection connection = current;
         if (connection != null) {
             connection.reading(false);
-            stage.in(millis, () -> connection.reading(true));
+            context.in(millis, () -> connection.reading(true));
         }
     }
 
@@ -167,14 +170,14 @@ final class Client implements BrokerConnection.Owner {
         BrokerConnection connection = current;
         if (connection != null) {
             if (System.nanoTime() - connection.heardNanos() > silentNanosMax) {
-                end(connection, Ending.SILENT);
+                end(connection, CloseReason.SILENT);
             } else {
                 connection.send(new Pingreq());
             }
         }
     }
 
-    private void end(BrokerConnection connection, Ending how) {
+    private void end(BrokerConnection connection, CloseReason how) {
         if (connection.isOpen()) {
             endings.put(connection, how);
             connection.close();
@@ -189,9 +192,9 @@ final class Client implements BrokerConnection.Owner {
         }
         // A session that is not to outlive the connection isn't to come from an earlier one either.
         boolean clean = !plan.durable();
-        stage.record(
+        context.record(
                 new Event.Asked(
-                        stage.nanos(),
+                        context.nanos(),
                         plan.id(),
                         connection.number(),
                         connection.node(),
@@ -221,8 +224,8 @@ final class Client implements BrokerConnection.Owner {
     }
 
     private Will will(BrokerConnection connection) {
-        Topic topic = Topic.of(Topics.will(stage.run(), plan.id()));
-        byte[] payload = new Payload(true, connection.number()).bytes(stage.run());
+        Topic topic = Topic.of(Topics.will(context.run(), plan.id()));
+        byte[] payload = new Payload(true, connection.number()).bytes(context.run());
         return new Will(Message.of(topic, payload), QoS.EXACTLY_ONCE, false, 0, -1);
     }
 
@@ -249,32 +252,32 @@ final class Client implements BrokerConnection.Owner {
         BrokerConnection former = current;
         opening = null;
         current = connection;
-        stage.record(
+        context.record(
                 new Event.Accepted(
-                        stage.nanos(), plan.id(), connection.number(), connack.sessionPresent()));
+                        context.nanos(), plan.id(), connection.number(), connack.sessionPresent()));
         boolean resumed = plan.durable() && connack.sessionPresent();
         exchange.begin(connection, resumed, connack.properties().receiveMaximum());
         subscriptions.begin(connection, resumed);
         if (former != null) {
             exchange.probe(former);
-            stage.in(FORMER_MILLIS, () -> end(former, Ending.LEFT_OPEN));
+            context.in(FORMER_MILLIS, () -> end(former, CloseReason.LEFT_OPEN));
         }
     }
 
     @Override
     public void closed(BrokerConnection connection) {
-        Ending how = endings.remove(connection);
-        stage.record(
+        CloseReason how = endings.remove(connection);
+        context.record(
                 new Event.Ended(
-                        stage.nanos(),
+                        context.nanos(),
                         plan.id(),
                         connection.number(),
-                        how == null ? Ending.CLOSED : how));
+                        how == null ? CloseReason.CLOSED : how));
         boolean wasOpening = connection.equals(opening);
         opening = wasOpening ? null : opening;
         current = connection.equals(current) ? null : current;
         if (current == null && opening == null && !away) {
-            stage.in(random.nextInt(RETRY_MILLIS_MIN, RETRY_MILLIS_MAX), this::retry);
+            context.in(random.nextInt(RETRY_MILLIS_MIN, RETRY_MILLIS_MAX), this::retry);
         }
     }
 

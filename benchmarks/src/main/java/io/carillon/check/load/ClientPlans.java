@@ -1,9 +1,10 @@
 package io.carillon.check.load;
 
-import io.carillon.check.load.Plan.Habits;
-import io.carillon.check.load.Plan.Wish;
+import io.carillon.check.load.ClientPlan.Behaviour;
+import io.carillon.check.load.ClientPlan.WantedSubscription;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,13 +29,13 @@ public final class ClientPlans {
     private static final int PAIRS = 36;
 
     private static final int RETAINED_TOPICS = 32;
-    private static final Habits TRAVELLER = new Habits(3, 2, 3, 0, 0, false);
-    private static final Habits FICKLE = new Habits(1, 1, 1, 12, 0, false);
-    private static final Habits SLOW = new Habits(0, 1, 1, 0, 8, false);
+    private static final Behaviour TRAVELLER = new Behaviour(3, 2, 3, 0, 0, false);
+    private static final Behaviour FICKLE = new Behaviour(1, 1, 1, 12, 0, false);
+    private static final Behaviour SLOW = new Behaviour(0, 1, 1, 0, 8, false);
 
     private final String run;
     private final boolean shares;
-    private final List<Plan> plans = new ArrayList<>();
+    private final List<ClientPlan> plans = new ArrayList<>();
 
     private ClientPlans(String run, boolean shares) {
         this.run = run;
@@ -47,7 +48,7 @@ public final class ClientPlans {
      * @param perSecond messages of all together
      * @param shares whether the brokers know shared subscriptions
      */
-    public static List<Plan> of(String run, double perSecond, boolean shares) {
+    public static List<ClientPlan> of(String run, double perSecond, boolean shares) {
         ClientPlans clientPlans = new ClientPlans(run, shares);
         clientPlans.subscribers();
         clientPlans.publishers(perSecond);
@@ -57,33 +58,36 @@ public final class ClientPlans {
 
     private void subscribers() {
         for (int group = 0; group < GROUPS; group++) {
-            Wish twice = new Wish(Topics.plainAll(run, group), QoS.EXACTLY_ONCE);
-            Wish once = new Wish(Topics.plainAll(run, group), QoS.AT_LEAST_ONCE);
-            listener("durable-calm-" + group, group, true, twice, Habits.CALM);
+            WantedSubscription twice =
+                    new WantedSubscription(Topics.plainAll(run, group), QoS.EXACTLY_ONCE);
+            WantedSubscription once =
+                    new WantedSubscription(Topics.plainAll(run, group), QoS.AT_LEAST_ONCE);
+            listener("durable-calm-" + group, group, true, twice, Behaviour.CALM);
             listener("durable-travels-" + group, group + 1, true, twice, TRAVELLER);
             listener("durable-slow-" + group, group, true, once, SLOW);
             listener("durable-fickle-" + group, group + 1, true, twice, FICKLE);
-            listener("transient-calm-" + group, group, false, twice, Habits.CALM);
+            listener("transient-calm-" + group, group, false, twice, Behaviour.CALM);
             listener("transient-travels-" + group, group + 1, false, once, TRAVELLER);
         }
         for (int i = 0; i < PAIRS; i++) {
-            Wish wish = new Wish(Topics.plainAll(run, FIRST_PAIR + i), QoS.EXACTLY_ONCE);
-            listener("sleeper-" + i, i, true, wish, Habits.ASLEEP);
+            WantedSubscription wanted =
+                    new WantedSubscription(Topics.plainAll(run, FIRST_PAIR + i), QoS.EXACTLY_ONCE);
+            listener("sleeper-" + i, i, true, wanted, Behaviour.ASLEEP);
         }
         if (shares) {
             for (int member = 0; member < 3; member++) {
                 for (int group = 0; group < 2; group++) {
-                    Wish wish =
-                            new Wish(
+                    WantedSubscription wanted =
+                            new WantedSubscription(
                                     Topics.shared("crew-" + group, Topics.plainAll(run, group)),
                                     group == 0 ? QoS.EXACTLY_ONCE : QoS.AT_LEAST_ONCE);
-                    Habits habits = member == 0 ? TRAVELLER : Habits.CALM;
-                    listener("crew-" + group + "-" + member, member, true, wish, habits);
+                    Behaviour behaviour = member == 0 ? TRAVELLER : Behaviour.CALM;
+                    listener("crew-" + group + "-" + member, member, true, wanted, behaviour);
                 }
             }
         }
-        Wish wills = new Wish(Topics.willAll(run), QoS.EXACTLY_ONCE);
-        listener("heir-0", 0, true, wills, Habits.CALM);
+        WantedSubscription wills = new WantedSubscription(Topics.willAll(run), QoS.EXACTLY_ONCE);
+        listener("heir-0", 0, true, wills, Behaviour.CALM);
         listener("heir-1", 1, true, wills, TRAVELLER);
     }
 
@@ -94,7 +98,7 @@ public final class ClientPlans {
         for (int i = 0; i < PAIRS; i++) {
             List<String> topic = List.of(Topics.plain(run, FIRST_PAIR + i, 0));
             double half = perSecond / 2 / PAIRS;
-            speaker("partner-" + i, i / 2, i % 2 == 0, topic, false, half, Habits.CALM);
+            speaker("partner-" + i, i / 2, i % 2 == 0, topic, false, half, Behaviour.CALM);
         }
         for (int i = 0; i < publishers; i++) {
             int group = i % GROUPS;
@@ -103,8 +107,8 @@ public final class ClientPlans {
                             .mapToObj(topic -> Topics.plain(run, group, topic))
                             .toList();
             boolean durable = i % 4 != 3;
-            Habits habits = i < GROUPS ? Habits.CALM : TRAVELLER;
-            speaker("publisher-" + i, i, durable, topics, false, each, habits);
+            Behaviour behaviour = i < GROUPS ? Behaviour.CALM : TRAVELLER;
+            speaker("publisher-" + i, i, durable, topics, false, each, behaviour);
         }
         for (int i = 0; i < writers; i++) {
             // Each topic has two of the writers, who know nothing of each other.
@@ -114,16 +118,16 @@ public final class ClientPlans {
                             .filter(topic -> topic % 2 == half)
                             .mapToObj(topic -> Topics.retained(run, topic))
                             .toList();
-            Habits habits = i < 2 ? Habits.CALM : TRAVELLER;
-            speaker("writer-" + i, i / 2, true, topics, true, each, habits);
+            Behaviour behaviour = i < 2 ? Behaviour.CALM : TRAVELLER;
+            speaker("writer-" + i, i / 2, true, topics, true, each, behaviour);
         }
     }
 
     private void wills() {
         for (int i = 0; i < 6; i++) {
-            Habits habits = i < 2 ? Habits.CALM : new Habits(4, 4, 12, 0, 0, false);
+            Behaviour behaviour = i < 2 ? Behaviour.CALM : new Behaviour(4, 4, 12, 0, 0, false);
             plans.add(
-                    new Plan(
+                    new ClientPlan(
                             id("mortal-" + i),
                             version(i),
                             i % 3 == 0,
@@ -132,22 +136,27 @@ public final class ClientPlans {
                             false,
                             1,
                             true,
-                            habits));
+                            behaviour));
         }
     }
 
-    private void listener(String name, int version, boolean durable, Wish wish, Habits habits) {
+    private void listener(
+            String name,
+            int version,
+            boolean durable,
+            WantedSubscription wanted,
+            Behaviour behaviour) {
         plans.add(
-                new Plan(
+                new ClientPlan(
                         id(name),
                         version(version),
                         durable,
-                        List.of(wish),
+                        List.of(wanted),
                         List.of(),
                         false,
                         0,
                         false,
-                        habits));
+                        behaviour));
     }
 
     private void speaker(
@@ -157,9 +166,9 @@ public final class ClientPlans {
             List<String> topics,
             boolean retain,
             double perSecond,
-            Habits habits) {
+            Behaviour behaviour) {
         plans.add(
-                new Plan(
+                new ClientPlan(
                         id(name),
                         version(version),
                         durable,
@@ -168,7 +177,7 @@ public final class ClientPlans {
                         retain,
                         perSecond,
                         false,
-                        habits));
+                        behaviour));
     }
 
     private String id(String name) {

@@ -12,6 +12,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
+
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -26,22 +27,22 @@ import java.util.stream.IntStream;
  * more under each client id, with a clean start and a session that ends with its connection. On the
  * stage's loop.
  */
-public final class Drain implements BrokerConnection.Owner {
+public final class Drain implements BrokerConnection.Listener {
     private static final int PATIENCE_SECONDS = 120;
     private static final int RETRY_MILLIS = 200;
 
     /** So many do it at the same time, each a part. */
     private static final int HANDS = 12;
 
-    private final Stage stage;
+    private final LoadContext context;
     private final Queue<String> ids = new ArrayDeque<>();
     private final Queue<String> retained = new ArrayDeque<>();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private int lastId;
 
-    private Drain(Stage stage, List<Plan> plans) {
-        this.stage = stage;
-        for (Plan plan : plans) {
+    private Drain(LoadContext context, List<ClientPlan> plans) {
+        this.context = context;
+        for (ClientPlan plan : plans) {
             ids.add(plan.id());
             if (plan.retain()) {
                 retained.addAll(plan.topics());
@@ -50,18 +51,19 @@ public final class Drain implements BrokerConnection.Owner {
     }
 
     /** Takes it all; no client is connected any more. False if that takes too long. */
-    public static boolean all(Stage stage, List<Plan> plans) throws InterruptedException {
+    public static boolean all(LoadContext context, List<ClientPlan> plans)
+            throws InterruptedException {
         CompletableFuture<?>[] hands = new CompletableFuture<?>[HANDS];
         for (int hand = 0; hand < HANDS; hand++) {
             int first = hand;
             Drain drain =
                     new Drain(
-                            stage,
+                            context,
                             IntStream.range(0, plans.size())
                                     .filter(i -> i % HANDS == first)
                                     .mapToObj(plans::get)
                                     .toList());
-            stage.loop().execute(drain::next);
+            context.loop().execute(drain::next);
             hands[hand] = drain.done;
         }
         try {
@@ -76,7 +78,7 @@ public final class Drain implements BrokerConnection.Owner {
         if (ids.isEmpty()) {
             done.complete(null);
         } else if (!done.isDone()) {
-            stage.open(this, 0, MqttVersion.V5);
+            context.open(this, 0, MqttVersion.V5);
         }
     }
 
@@ -121,6 +123,6 @@ public final class Drain implements BrokerConnection.Owner {
 
     @Override
     public void closed(BrokerConnection connection) {
-        stage.in(RETRY_MILLIS, this::next);
+        context.in(RETRY_MILLIS, this::next);
     }
 }

@@ -12,8 +12,10 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
-import java.util.random.RandomGenerator;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.random.RandomGenerator;
 
 /** The messages of one client both ways, as the standard obliges it. On the stage's loop. */
 final class Exchange {
@@ -23,28 +25,28 @@ final class Exchange {
     /** How many a client has on the way itself. */
     private static final int WINDOW = 20;
 
-    private final Plan plan;
-    private final Stage stage;
-    private final Book book = new Book();
+    private final ClientPlan plan;
+    private final LoadContext context;
+    private final InflightMessages inflight = new InflightMessages();
     private int window = WINDOW;
     private int turn;
 
-    Exchange(Plan plan, Stage stage) {
+    Exchange(ClientPlan plan, LoadContext context) {
         this.plan = plan;
-        this.stage = stage;
+        this.context = context;
     }
 
     boolean isDone() {
-        return book.size() == 0;
+        return inflight.size() == 0;
     }
 
     /** The client is let in; with its session, what is open is sent again before anything else. */
     void begin(BrokerConnection connection, boolean resumed, int receiveMaximum) {
         window = Math.min(WINDOW, receiveMaximum);
         if (!resumed) {
-            book.clear();
+            inflight.clear();
         }
-        for (Book.Outgoing each : book.open()) {
+        for (InflightMessages.Outgoing each : inflight.open()) {
             if (!each.received()) {
                 recordSent(connection, each.message(), each.packet(), true);
             }
@@ -54,22 +56,25 @@ final class Exchange {
 
     /** Sends the next message, unless too many are on their way. */
     void publish(BrokerConnection connection, RandomGenerator random) {
-        if (book.size() < window) {
+        if (inflight.size() < window) {
             String topic = plan.topics().get(turn++ % plan.topics().size());
             publish(connection, topic, QoS.of(random.nextInt(3)), plan.retain());
         }
     }
 
     private void publish(BrokerConnection connection, String topic, QoS qos, boolean retain) {
-        int number = stage.nextMessage();
-        byte[] payload = new Payload(false, number).bytes(stage.run());
-        int packetId = qos.acknowledged() ? book.nextId() : 0;
+        int number = context.nextMessage();
+        byte[] payload = new Payload(false, number).bytes(context.run());
+        int packetId = qos.acknowledged() ? inflight.nextId() : 0;
         Message message =
                 new Message(
-                        Topic.of(topic), payload, MessageProperties.NONE, stage.expiresAtMillis());
+                        Topic.of(topic),
+                        payload,
+                        MessageProperties.NONE,
+                        context.expiresAtMillis());
         Publish packet = new Publish(message, qos, retain, false, packetId);
         if (qos.acknowledged()) {
-            book.sent(number, packet);
+            inflight.sent(number, packet);
         }
         recordSent(connection, number, packet, false);
         connection.send(packet);
@@ -77,15 +82,15 @@ final class Exchange {
 
     /** Says something over a connection after which another one has been accepted. */
     void probe(BrokerConnection former) {
-        int number = stage.nextMessage();
-        Topic topic = Topic.of(Topics.probe(stage.run(), plan.id()));
+        int number = context.nextMessage();
+        Topic topic = Topic.of(Topics.probe(context.run(), plan.id()));
         Publish packet =
                 new Publish(
-                        Message.of(topic, new Payload(false, number).bytes(stage.run())),
+                        Message.of(topic, new Payload(false, number).bytes(context.run())),
                         QoS.AT_LEAST_ONCE,
                         false,
                         false,
-                        Book.MESSAGE_ID_MAX + 1);
+                        InflightMessages.MESSAGE_ID_MAX + 1);
         probe = new Probe(former, number);
         recordSent(former, number, packet, false);
         former.send(packet);
@@ -98,9 +103,9 @@ final class Exchange {
 
     private void recordSent(
             BrokerConnection connection, int number, Publish packet, boolean again) {
-        stage.record(
+        context.record(
                 new Event.Sent(
-                        stage.nanos(),
+                        context.nanos(),
                         plan.id(),
                         connection.number(),
                         number,
@@ -116,9 +121,9 @@ final class Exchange {
             case Publish publish -> publish(connection, publish);
             case Puback ack -> answered(connection, ack.packetId(), ack.reason(), true);
             case Pubrec ack -> pubrec(connection, ack);
-            case Pubcomp ack -> book.done(ack.packetId());
+            case Pubcomp ack -> inflight.done(ack.packetId());
             case Pubrel rel -> {
-                book.release(rel.packetId());
+                inflight.release(rel.packetId());
                 connection.send(new Pubcomp(rel.packetId()));
             }
             default -> {
@@ -128,7 +133,7 @@ final class Exchange {
     }
 
     private void pubrec(BrokerConnection connection, Pubrec ack) {
-        Book.Outgoing outgoing = book.get(ack.packetId());
+        InflightMessages.Outgoing outgoing = inflight.get(ack.packetId());
         if (outgoing == null) {
             connection.send(new Pubrel(ack.packetId(), ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
             return;
@@ -143,14 +148,14 @@ final class Exchange {
 
     private void answered(
             BrokerConnection connection, int packetId, ReasonCode reason, boolean last) {
-        Book.Outgoing outgoing = book.get(packetId);
+        InflightMessages.Outgoing outgoing = inflight.get(packetId);
         if (outgoing == null) {
             return;
         }
         if (reason.isError()) {
-            stage.record(
+            context.record(
                     new Event.Refused(
-                            stage.nanos(),
+                            context.nanos(),
                             plan.id(),
                             connection.number(),
                             outgoing.message(),
@@ -159,24 +164,24 @@ final class Exchange {
             recordAcknowledged(connection, outgoing.message());
         }
         if (last || reason.isError()) {
-            book.done(packetId);
+            inflight.done(packetId);
         } else {
-            book.received(outgoing);
+            inflight.received(outgoing);
         }
     }
 
     private void recordAcknowledged(BrokerConnection connection, int message) {
-        stage.countAcknowledged();
-        stage.record(
-                new Event.Acknowledged(stage.nanos(), plan.id(), connection.number(), message));
+        context.countAcknowledged();
+        context.record(
+                new Event.Acknowledged(context.nanos(), plan.id(), connection.number(), message));
     }
 
     private void publish(BrokerConnection connection, Publish publish) {
-        boolean fresh = publish.qos() != QoS.EXACTLY_ONCE || book.take(publish.packetId());
-        Payload payload = Payload.of(publish.message().payload(), stage.run());
+        boolean fresh = publish.qos() != QoS.EXACTLY_ONCE || inflight.take(publish.packetId());
+        Payload payload = Payload.of(publish.message().payload(), context.run());
         if (fresh && payload != null) {
-            stage.countDelivered();
-            stage.record(delivered(connection, publish, payload));
+            context.countDelivered();
+            context.record(delivered(connection, publish, payload));
         }
         switch (publish.qos()) {
             case AT_MOST_ONCE -> {}
@@ -188,9 +193,9 @@ final class Exchange {
     private Event delivered(BrokerConnection connection, Publish publish, Payload payload) {
         return payload.will()
                 ? new Event.WillDelivered(
-                        stage.nanos(), plan.id(), connection.number(), payload.number())
+                        context.nanos(), plan.id(), connection.number(), payload.number())
                 : new Event.Delivered(
-                        stage.nanos(),
+                        context.nanos(),
                         plan.id(),
                         connection.number(),
                         payload.number(),
@@ -204,11 +209,11 @@ final class Exchange {
     void strayed(BrokerConnection connection, Packet packet) {
         Probe open = probe;
         if (packet instanceof Publish publish) {
-            Payload payload = Payload.of(publish.message().payload(), stage.run());
+            Payload payload = Payload.of(publish.message().payload(), context.run());
             if (payload != null && !payload.will() && !publish.retain()) {
-                stage.record(
+                context.record(
                         new Event.Strayed(
-                                stage.nanos(),
+                                context.nanos(),
                                 plan.id(),
                                 connection.number(),
                                 payload.number(),
@@ -217,7 +222,7 @@ final class Exchange {
         } else if (packet instanceof Puback ack
                 && open != null
                 && open.connection().equals(connection)
-                && ack.packetId() == Book.MESSAGE_ID_MAX + 1
+                && ack.packetId() == InflightMessages.MESSAGE_ID_MAX + 1
                 && !ack.reason().isError()) {
             recordAcknowledged(connection, open.message());
         }

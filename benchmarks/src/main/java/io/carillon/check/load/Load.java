@@ -2,6 +2,7 @@ package io.carillon.check.load;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.history.Phase;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -13,59 +14,60 @@ import java.util.random.RandomGenerator;
 /** All clients of a run, through its phases. Called by the thread of the run. */
 public final class Load {
     private static final int LOOK_EVERY_MILLIS = 100;
-    private static final int WHIM_MILLIS = 250;
+    private static final int ACTION_INTERVAL_MILLIS = 250;
     private static final int PING_MILLIS = 1_500;
     private static final long SILENT_NANOS_MAX = TimeUnit.SECONDS.toNanos(6);
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(4);
     private static final int STALL_MILLIS_MAX = 3_000;
 
-    private final Stage stage;
+    private final LoadContext context;
     private final List<Client> clients = new ArrayList<>();
 
     /** Clients that are nowhere yet; what they do by chance is drawn from the seed. */
-    public Load(Stage stage, List<Plan> plans, long seed) {
-        this.stage = stage;
+    public Load(LoadContext context, List<ClientPlan> plans, long seed) {
+        this.context = context;
         SplittableRandom random = new SplittableRandom(seed);
-        plans.forEach(plan -> clients.add(new Client(plan, stage, random.split())));
+        plans.forEach(plan -> clients.add(new Client(plan, context, random.split())));
     }
 
     /** Lets all come, those that publish last. False if not all were let in within that time. */
     public boolean gather(long millisMax) throws InterruptedException {
         begin(Phase.GATHERING);
-        boolean listening = gather(client -> !client.plan().wishes().isEmpty(), millisMax);
+        boolean listening =
+                gather(client -> !client.plan().wantedSubscriptions().isEmpty(), millisMax);
         return listening && gather(_ -> true, millisMax);
     }
 
     private boolean gather(Predicate<Client> which, long millisMax) throws InterruptedException {
         List<Client> some = clients.stream().filter(which).toList();
-        stage.loop().execute(() -> some.forEach(Client::come));
+        context.loop().execute(() -> some.forEach(Client::come));
         return await(() -> some.stream().allMatch(Client::isIn), millisMax);
     }
 
     /** Lets them publish and move. */
     public void storm() {
         begin(Phase.STORM);
-        stage.loop()
+        context.loop()
                 .execute(
                         () -> {
-                            stage.mood(true, true);
+                            context.mood(true, true);
                             RandomGenerator random = new SplittableRandom(clients.size());
                             clients.forEach(client -> live(client, random));
                         });
     }
 
     private void live(Client client, RandomGenerator random) {
-        if (client.plan().habits().sleeps()) {
+        if (client.plan().behaviour().sleeps()) {
             client.goodbye(true);
         }
         every(PING_MILLIS, () -> client.ping(SILENT_NANOS_MAX));
-        every(WHIM_MILLIS, () -> follow(client, random));
+        every(ACTION_INTERVAL_MILLIS, () -> follow(client, random));
         if (client.plan().publishes()) {
             long period = Math.max(1, Math.round(1_000 / client.plan().perSecond()));
             every(
                     period,
                     () -> {
-                        if (stage.publishing()) {
+                        if (context.publishing()) {
                             client.publish();
                         }
                     });
@@ -73,24 +75,24 @@ public final class Load {
     }
 
     private void every(long millis, Runnable task) {
-        stage.loop().scheduleAtFixedRate(task, millis, millis, TimeUnit.MILLISECONDS);
+        context.loop().scheduleAtFixedRate(task, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     private void follow(Client client, RandomGenerator random) {
-        if (!stage.restless()) {
+        if (!context.churning()) {
             return;
         }
-        Plan.Habits habits = client.plan().habits();
-        double whim = random.nextDouble() * TimeUnit.MINUTES.toMillis(1) / WHIM_MILLIS;
-        if ((whim -= habits.moves()) < 0) {
+        ClientPlan.Behaviour behaviour = client.plan().behaviour();
+        double draw = random.nextDouble() * TimeUnit.MINUTES.toMillis(1) / ACTION_INTERVAL_MILLIS;
+        if ((draw -= behaviour.moves()) < 0) {
             client.move();
-        } else if ((whim -= habits.goodbyes()) < 0) {
+        } else if ((draw -= behaviour.goodbyes()) < 0) {
             client.goodbye(false);
-        } else if ((whim -= habits.drops()) < 0) {
+        } else if ((draw -= behaviour.drops()) < 0) {
             client.drop();
-        } else if ((whim -= habits.changes()) < 0) {
+        } else if ((draw -= behaviour.changes()) < 0) {
             client.change();
-        } else if (whim - habits.stalls() < 0) {
+        } else if (draw - behaviour.stalls() < 0) {
             client.stall(random.nextInt(STALL_MILLIS_MAX));
         }
     }
@@ -103,25 +105,25 @@ public final class Load {
      */
     public boolean settle(long millisMax) throws InterruptedException {
         begin(Phase.SETTLING);
-        stage.loop()
+        context.loop()
                 .execute(
                         () -> {
-                            stage.mood(false, false);
+                            context.mood(false, false);
                             clients.forEach(Client::come);
                         });
-        long[] quiet = {stage.nanos(), stage.delivered()};
+        long[] quiet = {context.nanos(), context.delivered()};
         boolean settled =
                 await(
                         () -> {
                             boolean busy =
-                                    stage.delivered() != quiet[1]
+                                    context.delivered() != quiet[1]
                                             || !clients.stream()
                                                     .allMatch(each -> each.isIn() && each.isDone());
                             if (busy) {
-                                quiet[0] = stage.nanos();
-                                quiet[1] = stage.delivered();
+                                quiet[0] = context.nanos();
+                                quiet[1] = context.delivered();
                             }
-                            return !busy && stage.nanos() - quiet[0] > QUIET_NANOS;
+                            return !busy && context.nanos() - quiet[0] > QUIET_NANOS;
                         },
                         millisMax);
         begin(Phase.SETTLED);
@@ -144,12 +146,12 @@ public final class Load {
 
     /** All say goodbye. */
     public void end() throws InterruptedException {
-        stage.loop().execute(() -> clients.forEach(client -> client.goodbye(true)));
+        context.loop().execute(() -> clients.forEach(client -> client.goodbye(true)));
         TimeUnit.SECONDS.sleep(2);
     }
 
     private void begin(Phase phase) {
-        stage.record(new Event.PhaseBegan(stage.nanos(), phase));
+        context.record(new Event.PhaseBegan(context.nanos(), phase));
     }
 
     private boolean await(BooleanSupplier condition, long millisMax) throws InterruptedException {
@@ -164,6 +166,6 @@ public final class Load {
     }
 
     private boolean onLoop(BooleanSupplier question) {
-        return stage.loop().submit(question::getAsBoolean).syncUninterruptibly().getNow();
+        return context.loop().submit(question::getAsBoolean).syncUninterruptibly().getNow();
     }
 }

@@ -1,7 +1,7 @@
 package io.carillon.check.load;
 
 import io.carillon.check.history.Event;
-import io.carillon.check.load.Plan.Wish;
+import io.carillon.check.load.ClientPlan.WantedSubscription;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,26 +20,27 @@ import java.util.random.RandomGenerator;
 /** The subscriptions of one client: which the broker has granted, which are asked for. */
 final class Subscriptions {
     /** Two identifiers above those of messages, in turn. */
-    private static final int FIRST_ID = Book.MESSAGE_ID_MAX + 10;
+    private static final int FIRST_ID = InflightMessages.MESSAGE_ID_MAX + 10;
 
-    private final Plan plan;
-    private final Stage stage;
-    private final Set<Wish> granted = new HashSet<>();
+    private final ClientPlan plan;
+    private final LoadContext context;
+    private final Set<WantedSubscription> granted = new HashSet<>();
 
     /** What the client does not want at the moment. */
-    private final Set<Wish> unwanted = new HashSet<>();
+    private final Set<WantedSubscription> unwanted = new HashSet<>();
 
-    private final Map<Integer, Wish> asked = new HashMap<>();
+    private final Map<Integer, WantedSubscription> asked = new HashMap<>();
     private int lastId = FIRST_ID;
 
-    Subscriptions(Plan plan, Stage stage) {
+    Subscriptions(ClientPlan plan, LoadContext context) {
         this.plan = plan;
-        this.stage = stage;
+        this.context = context;
     }
 
     /** True if all that the client wants has been granted, and nothing is on its way. */
     boolean granted() {
-        return asked.isEmpty() && granted.size() + unwanted.size() == plan.wishes().size();
+        return asked.isEmpty()
+                && granted.size() + unwanted.size() == plan.wantedSubscriptions().size();
     }
 
     /** The client is let in: what the session does not have is asked for. */
@@ -47,96 +49,98 @@ final class Subscriptions {
         if (!resumed) {
             granted.clear();
         }
-        for (Wish wish : plan.wishes()) {
-            if (unwanted.contains(wish)) {
+        for (WantedSubscription wanted : plan.wantedSubscriptions()) {
+            if (unwanted.contains(wanted)) {
                 // Its UNSUBACK may not have come.
-                if (granted.contains(wish)) {
-                    unsubscribe(connection, wish);
+                if (granted.contains(wanted)) {
+                    unsubscribe(connection, wanted);
                 }
-            } else if (!granted.contains(wish)) {
-                subscribe(connection, wish);
+            } else if (!granted.contains(wanted)) {
+                subscribe(connection, wanted);
             }
         }
     }
 
     /** Takes one back, or makes one anew. */
     void change(BrokerConnection connection, RandomGenerator random) {
-        if (!asked.isEmpty() || plan.wishes().isEmpty()) {
+        if (!asked.isEmpty() || plan.wantedSubscriptions().isEmpty()) {
             return;
         }
-        Wish wish = plan.wishes().get(random.nextInt(plan.wishes().size()));
-        if (unwanted.remove(wish)) {
-            subscribe(connection, wish);
+        WantedSubscription wanted =
+                plan.wantedSubscriptions().get(random.nextInt(plan.wantedSubscriptions().size()));
+        if (unwanted.remove(wanted)) {
+            subscribe(connection, wanted);
         } else {
-            unwanted.add(wish);
-            unsubscribe(connection, wish);
+            unwanted.add(wanted);
+            unsubscribe(connection, wanted);
         }
     }
 
     /** Makes all that it has taken back. */
     void want(BrokerConnection connection) {
-        for (Wish wish : Set.copyOf(unwanted)) {
-            unwanted.remove(wish);
-            subscribe(connection, wish);
+        for (WantedSubscription wanted : Set.copyOf(unwanted)) {
+            unwanted.remove(wanted);
+            subscribe(connection, wanted);
         }
     }
 
-    private int ask(Wish wish) {
+    private int ask(WantedSubscription wanted) {
         int id = ++lastId > 65_535 ? FIRST_ID : lastId;
         lastId = id;
-        asked.put(id, wish);
+        asked.put(id, wanted);
         return id;
     }
 
-    private void subscribe(BrokerConnection connection, Wish wish) {
-        int qos = wish.qos().level();
-        stage.record(
+    private void subscribe(BrokerConnection connection, WantedSubscription wanted) {
+        int qos = wanted.qos().level();
+        context.record(
                 new Event.SubscribeSent(
-                        stage.nanos(), plan.id(), connection.number(), wish.filter(), qos));
+                        context.nanos(), plan.id(), connection.number(), wanted.filter(), qos));
         // Retained messages are looked at by others; 3.1.1 gets them, and marks them.
         SubscriptionOptions options =
-                new SubscriptionOptions(wish.qos(), false, false, RetainHandling.NEVER);
+                new SubscriptionOptions(wanted.qos(), false, false, RetainHandling.NEVER);
         connection.send(
                 new Subscribe(
-                        ask(wish),
-                        List.of(new Subscribe.Request(wish.filter(), options)),
+                        ask(wanted),
+                        List.of(new Subscribe.Request(wanted.filter(), options)),
                         0,
                         UserProperties.NONE));
     }
 
-    private void unsubscribe(BrokerConnection connection, Wish wish) {
-        stage.record(
+    private void unsubscribe(BrokerConnection connection, WantedSubscription wanted) {
+        context.record(
                 new Event.UnsubscribeSent(
-                        stage.nanos(), plan.id(), connection.number(), wish.filter()));
-        connection.send(new Unsubscribe(ask(wish), List.of(wish.filter()), UserProperties.NONE));
+                        context.nanos(), plan.id(), connection.number(), wanted.filter()));
+        connection.send(
+                new Unsubscribe(ask(wanted), List.of(wanted.filter()), UserProperties.NONE));
     }
 
     void suback(BrokerConnection connection, Suback suback) {
-        Wish wish = asked.remove(suback.packetId());
-        if (wish == null) {
+        WantedSubscription wanted = asked.remove(suback.packetId());
+        if (wanted == null) {
             return;
         }
         if (suback.reasons().getFirst().isError()) {
             connection.close(); // and it asks again
             return;
         }
-        granted.add(wish);
-        stage.record(
+        granted.add(wanted);
+        context.record(
                 new Event.Subscribed(
-                        stage.nanos(),
+                        context.nanos(),
                         plan.id(),
                         connection.number(),
-                        wish.filter(),
+                        wanted.filter(),
                         suback.reasons().getFirst().value()));
     }
 
     void unsuback(BrokerConnection connection, Unsuback unsuback) {
-        Wish wish = asked.remove(unsuback.packetId());
-        if (wish != null) {
-            granted.remove(wish);
-            stage.record(
+        WantedSubscription wanted = asked.remove(unsuback.packetId());
+        if (wanted != null) {
+            granted.remove(wanted);
+            context.record(
                     new Event.Unsubscribed(
-                            stage.nanos(), plan.id(), connection.number(), wish.filter()));
+                            context.nanos(), plan.id(), connection.number(), wanted.filter()));
         }
     }
 }

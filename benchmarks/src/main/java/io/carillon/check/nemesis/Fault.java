@@ -48,11 +48,11 @@ public sealed interface Fault {
     }
 
     /** A disk behaves badly for that time. */
-    record BadDisk(int node, Trouble trouble, long millis) implements Fault {
+    record BadDisk(int node, DiskFault problem, long millis) implements Fault {
         @Override
         public String toString() {
             return "the disk of %s %s for %d ms"
-                    .formatted(names(List.of(node)), trouble.meaning(), millis);
+                    .formatted(names(List.of(node)), problem.meaning(), millis);
         }
     }
 

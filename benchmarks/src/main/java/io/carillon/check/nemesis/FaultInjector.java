@@ -2,6 +2,7 @@ package io.carillon.check.nemesis;
 
 import io.carillon.check.nemesis.Fault.Link;
 import io.carillon.compare.CompareException;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,13 +20,13 @@ final class FaultInjector {
     /** How long a process that stood still may take to notice. */
     private static final int NOTICES_MILLIS = 1_000;
 
-    private final Site site;
+    private final FaultTarget target;
 
     /** Of all cuts that there are: what they lose adds up. */
     private final List<Link> lossy = new ArrayList<>();
 
-    FaultInjector(Site site) {
-        this.site = site;
+    FaultInjector(FaultTarget target) {
+        this.target = target;
     }
 
     /**
@@ -37,31 +38,31 @@ final class FaultInjector {
         switch (fault) {
             case Fault.Kill(List<Integer> nodes, long millis) -> {
                 for (int node : nodes) {
-                    site.kill(node);
+                    target.kill(node);
                 }
                 sleep(millis);
                 start(nodes);
             }
             case Fault.Pause(int node, long millis) -> {
-                site.pause(node);
+                target.pause(node);
                 sleep(millis);
                 resume(node);
-                site.awaitReady(node);
+                target.awaitReady(node);
             }
             case Fault.Restart(List<Integer> nodes) -> {
                 for (int node : nodes) {
-                    site.terminate(node);
+                    target.terminate(node);
                     start(List.of(node));
                 }
             }
             case Fault.KillWhilePaused(int killed, int paused, long aloneMillis, long millis) -> {
-                site.pause(paused);
+                target.pause(paused);
                 sleep(aloneMillis);
-                site.kill(killed);
+                target.kill(killed);
                 sleep(millis);
                 resume(paused);
                 start(List.of(killed));
-                site.awaitReady(paused);
+                target.awaitReady(paused);
             }
             case Fault.Cut(String _, List<Link> links, long millis) -> {
                 cut(links);
@@ -70,70 +71,70 @@ final class FaultInjector {
                 List<Integer> nodes = new ArrayList<>();
                 links.forEach(link -> nodes.addAll(List.of(link.from(), link.to())));
                 for (int node : nodes.stream().distinct().toList()) {
-                    site.awaitReady(node);
+                    target.awaitReady(node);
                 }
             }
-            case Fault.BadDisk(int node, Trouble trouble, long millis) ->
-                    badDisk(node, trouble, millis);
+            case Fault.BadDisk(int node, DiskFault problem, long millis) ->
+                    badDisk(node, problem, millis);
             case Fault.KillWhileHanging(int node, boolean power, long hangsMillis, long millis) -> {
-                site.hang(node, true);
+                target.hang(node, true);
                 sleep(hangsMillis);
-                site.kill(node);
+                target.kill(node);
                 if (power) {
-                    site.loseUnsynced(node);
+                    target.loseUnsynced(node);
                 }
                 sleep(millis);
                 start(List.of(node));
             }
             case Fault.WrongClock(int node, long aheadMillis, long millis) -> {
-                site.setClock(node, aheadMillis);
+                target.setClock(node, aheadMillis);
                 sleep(millis);
-                site.setClock(node, 0);
-                site.awaitReady(node);
+                target.setClock(node, 0);
+                target.awaitReady(node);
             }
             case Fault.ClocksApart(List<Long> aheadMillis, long millis) -> {
                 for (int node = 0; node < aheadMillis.size(); node++) {
-                    site.setClock(node, aheadMillis.get(node));
+                    target.setClock(node, aheadMillis.get(node));
                 }
                 sleep(millis);
                 for (int node = 0; node < aheadMillis.size(); node++) {
-                    site.setClock(node, 0);
+                    target.setClock(node, 0);
                 }
                 for (int node = 0; node < aheadMillis.size(); node++) {
-                    site.awaitReady(node);
+                    target.awaitReady(node);
                 }
             }
             case Fault.Scale(int node, long millis) -> {
-                site.join(node);
+                target.join(node);
                 sleep(millis);
-                site.leave(node);
+                target.leave(node);
             }
             case Fault.Restore(int node, long agoMillis, long millis) -> {
-                site.pause(node);
-                site.copyData(node);
+                target.pause(node);
+                target.copyData(node);
                 resume(node);
                 sleep(agoMillis);
-                site.kill(node);
-                site.restoreData(node);
+                target.kill(node);
+                target.restoreData(node);
                 sleep(millis);
                 start(List.of(node));
             }
             case Fault.Grow(int nodes) -> {
-                site.terminate(0);
-                site.grow(nodes);
+                target.terminate(0);
+                target.grow(nodes);
             }
             case Fault.Settings(int node, String setting, long millis) -> {
-                site.terminate(node);
-                site.configure(node, List.of(setting));
+                target.terminate(node);
+                target.configure(node, List.of(setting));
                 start(List.of(node));
                 sleep(millis);
-                site.terminate(node);
-                site.configure(node, List.of());
+                target.terminate(node);
+                target.configure(node, List.of());
                 start(List.of(node));
             }
             case Fault.Upgrade(int node) -> {
-                site.terminate(node);
-                site.exchangeProgram(node);
+                target.terminate(node);
+                target.exchangeProgram(node);
                 start(List.of(node));
             }
         }
@@ -141,55 +142,55 @@ final class FaultInjector {
 
     /** Until it has noticed, it says that it is ready, as it was before. */
     private void resume(int node) throws CompareException, InterruptedException {
-        site.resume(node);
+        target.resume(node);
         sleep(NOTICES_MILLIS);
     }
 
     private synchronized void cut(List<Link> links) throws CompareException, InterruptedException {
         lossy.addAll(links);
-        site.cut(List.copyOf(lossy));
+        target.cut(List.copyOf(lossy));
     }
 
     private synchronized void heal(List<Link> links) throws CompareException, InterruptedException {
         links.forEach(lossy::remove);
-        site.cut(List.copyOf(lossy));
+        target.cut(List.copyOf(lossy));
     }
 
-    private void badDisk(int node, Trouble trouble, long millis)
+    private void badDisk(int node, DiskFault problem, long millis)
             throws CompareException, InterruptedException {
-        switch (trouble) {
+        switch (problem) {
             case HANGS -> {
                 hang(node, millis);
-                site.awaitReady(node);
+                target.awaitReady(node);
             }
             case SLOW -> {
                 for (long spent = 0; spent < millis; spent += HANGS_MILLIS + WORKS_MILLIS) {
                     hang(node, HANGS_MILLIS);
                     sleep(WORKS_MILLIS);
                 }
-                site.awaitReady(node);
+                target.awaitReady(node);
             }
             case FULL -> {
-                site.fill(node);
+                target.fill(node);
                 replace(node, millis);
             }
             case FAILS -> {
-                site.failDisk(node);
+                target.failDisk(node);
                 replace(node, millis);
             }
         }
     }
 
     private void hang(int node, long millis) throws CompareException, InterruptedException {
-        site.hang(node, true);
+        target.hang(node, true);
         sleep(millis);
-        site.hang(node, false);
+        target.hang(node, false);
     }
 
     private void replace(int node, long millis) throws CompareException, InterruptedException {
         sleep(millis);
-        site.kill(node);
-        site.mendDisk(node);
+        target.kill(node);
+        target.mendDisk(node);
         start(List.of(node));
     }
 
@@ -199,10 +200,10 @@ final class FaultInjector {
 
     private void start(List<Integer> nodes) throws CompareException, InterruptedException {
         for (int node : nodes) {
-            site.launch(node);
+            target.launch(node);
         }
         for (int node : nodes) {
-            site.awaitReady(node);
+            target.awaitReady(node);
         }
     }
 }

@@ -10,35 +10,56 @@ import java.util.stream.Collectors;
 
 /** The faults that can be asked for, by the words of the command line. */
 public enum FaultKind {
-    KILL(1, Takes.NOTHING, "kill -9 of a node"),
-    PAUSE(1, Takes.NOTHING, "SIGSTOP, later SIGCONT"),
-    RESTART(1, Takes.NOTHING, "SIGTERM, then started again"),
-    ROLLING(2, Takes.NOTHING, "all nodes are restarted one after the other"),
-    KILL_ALL(1, Takes.NOTHING, "kill -9 of all nodes at once"),
-    KILL_PAUSE(3, Takes.NOTHING, "kill -9 of a node while another is stopped"),
-    ONE_NODE(2, Takes.NETWORK, "a node is cut off from all others"),
-    HALVES(4, Takes.NETWORK, "two parts of the nodes are cut off from each other"),
-    THREE_WAYS(3, Takes.NETWORK, "three parts of the nodes are cut off from each other"),
-    ONE_WAY(2, Takes.NETWORK, "nothing of what one node sends comes to the others"),
-    PARTIAL(3, Takes.NETWORK, "two nodes are cut off from each other, and not from the others"),
-    LOSS(2, Takes.NETWORK, "a part of all packets between nodes is lost"),
-    DISK_HANGS(1, Takes.DISKS, "a disk does not answer for a while"),
-    DISK_SLOW(1, Takes.DISKS, "a disk takes some hundred milliseconds for each sync"),
-    DISK_FULL(1, Takes.DISKS, "a disk has no room; later it has, and the node is started again"),
-    DISK_FAILS(1, Takes.DISKS, "all writes fail; later the node is started again"),
-    HANG_KILL(1, Takes.DISKS, "kill -9 of a node whose disk hangs, so that much waits for it"),
-    POWER(1, Takes.DISKS, "the same, and all is lost that was not synced"),
-    CLOCK_AHEAD(1, Takes.CLOCKS, "a node's wall clock is minutes or hours ahead, then right again"),
-    CLOCK_BEHIND(1, Takes.CLOCKS, "the same, behind"),
-    SCALE(3, Takes.NOTHING, "one more node joins on an empty disk, and later leaves for good"),
-    UPGRADE(1, Takes.PROGRAM, "the next node gets another program on its data, until all have it"),
-    RESTORE(3, Takes.NOTHING, "a node's data is what it was some seconds ago, as from a snapshot"),
-    CLOCKS_APART(2, Takes.CLOCKS, "the wall clocks of all nodes are minutes apart for a while"),
-    SETTINGS(3, Takes.NOTHING, "a node is restarted with another setting, later with its own"),
-    GROW(1, Takes.NOTHING, "the one node there is becomes the first of three, once");
+    KILL(1, Requirement.NOTHING, "kill -9 of a node"),
+    PAUSE(1, Requirement.NOTHING, "SIGSTOP, later SIGCONT"),
+    RESTART(1, Requirement.NOTHING, "SIGTERM, then started again"),
+    ROLLING(2, Requirement.NOTHING, "all nodes are restarted one after the other"),
+    KILL_ALL(1, Requirement.NOTHING, "kill -9 of all nodes at once"),
+    KILL_PAUSE(3, Requirement.NOTHING, "kill -9 of a node while another is stopped"),
+    ONE_NODE(2, Requirement.NETWORK, "a node is cut off from all others"),
+    HALVES(4, Requirement.NETWORK, "two parts of the nodes are cut off from each other"),
+    THREE_WAYS(3, Requirement.NETWORK, "three parts of the nodes are cut off from each other"),
+    ONE_WAY(2, Requirement.NETWORK, "nothing of what one node sends comes to the others"),
+    PARTIAL(
+            3,
+            Requirement.NETWORK,
+            "two nodes are cut off from each other, and not from the others"),
+    LOSS(2, Requirement.NETWORK, "a part of all packets between nodes is lost"),
+    DISK_HANGS(1, Requirement.DISKS, "a disk does not answer for a while"),
+    DISK_SLOW(1, Requirement.DISKS, "a disk takes some hundred milliseconds for each sync"),
+    DISK_FULL(
+            1,
+            Requirement.DISKS,
+            "a disk has no room; later it has, and the node is started again"),
+    DISK_FAILS(1, Requirement.DISKS, "all writes fail; later the node is started again"),
+    HANG_KILL(
+            1, Requirement.DISKS, "kill -9 of a node whose disk hangs, so that much waits for it"),
+    POWER(1, Requirement.DISKS, "the same, and all is lost that was not synced"),
+    CLOCK_AHEAD(
+            1,
+            Requirement.CLOCKS,
+            "a node's wall clock is minutes or hours ahead, then right again"),
+    CLOCK_BEHIND(1, Requirement.CLOCKS, "the same, behind"),
+    SCALE(
+            3,
+            Requirement.NOTHING,
+            "one more node joins on an empty disk, and later leaves for good"),
+    UPGRADE(
+            1,
+            Requirement.PROGRAM,
+            "the next node gets another program on its data, until all have it"),
+    RESTORE(
+            3,
+            Requirement.NOTHING,
+            "a node's data is what it was some seconds ago, as from a snapshot"),
+    CLOCKS_APART(
+            2, Requirement.CLOCKS, "the wall clocks of all nodes are minutes apart for a while"),
+    SETTINGS(
+            3, Requirement.NOTHING, "a node is restarted with another setting, later with its own"),
+    GROW(1, Requirement.NOTHING, "the one node there is becomes the first of three, once");
 
     /** What the nodes must have for it. */
-    public enum Takes {
+    public enum Requirement {
         NOTHING,
         /** Network namespaces. */
         NETWORK,
@@ -50,7 +71,7 @@ public enum FaultKind {
         PROGRAM;
 
         /** Those that the machine can give without being told more. */
-        public static Set<Takes> given() {
+        public static Set<Requirement> given() {
             return EnumSet.complementOf(EnumSet.of(PROGRAM));
         }
 
@@ -61,12 +82,12 @@ public enum FaultKind {
     }
 
     private final int nodesMin;
-    private final Takes takes;
+    private final Requirement requirement;
     private final String meaning;
 
-    FaultKind(int nodesMin, Takes takes, String meaning) {
+    FaultKind(int nodesMin, Requirement requirement, String meaning) {
         this.nodesMin = nodesMin;
-        this.takes = takes;
+        this.requirement = requirement;
         this.meaning = meaning;
     }
 
@@ -79,8 +100,8 @@ public enum FaultKind {
         return meaning;
     }
 
-    public Takes takes() {
-        return takes;
+    public Requirement requirement() {
+        return requirement;
     }
 
     /** True if that many nodes can suffer it. */
@@ -97,10 +118,13 @@ public enum FaultKind {
     }
 
     /** Those that so many nodes can suffer that have these, but for upgrades. */
-    public static List<FaultKind> all(int nodes, Set<Takes> having) {
+    public static List<FaultKind> all(int nodes, Set<Requirement> enabled) {
         return Arrays.stream(values())
                 .filter(kind -> kind.fits(nodes) && kind != UPGRADE)
-                .filter(kind -> kind.takes == Takes.NOTHING || having.contains(kind.takes))
+                .filter(
+                        kind ->
+                                kind.requirement == Requirement.NOTHING
+                                        || enabled.contains(kind.requirement))
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.carillon.check.nemesis;
 
 import io.carillon.check.history.Event;
 import io.carillon.compare.CompareException;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -26,12 +27,13 @@ public final class Nemesis {
     /**
      * Has done nothing yet.
      *
-     * @param site whose methods are called by several threads, each about nodes of its own
+     * @param target whose methods are called by several threads, each about nodes of its own
      * @param nanos since the run began; any thread
      * @param history any thread
      */
-    public Nemesis(Site site, Schedule schedule, LongSupplier nanos, Consumer<Event> history) {
-        this.injector = new FaultInjector(site);
+    public Nemesis(
+            FaultTarget target, Schedule schedule, LongSupplier nanos, Consumer<Event> history) {
+        this.injector = new FaultInjector(target);
         this.schedule = schedule;
         this.nanos = nanos;
         this.history = history;
@@ -48,7 +50,7 @@ public final class Nemesis {
             if (nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(gapMillis) > untilNanos) {
                 schedule.finish();
             }
-            List<Strike> next = schedule.next();
+            List<ScheduledFault> next = schedule.next();
             if (next.isEmpty()) {
                 return;
             }
@@ -63,13 +65,14 @@ public final class Nemesis {
     }
 
     /** Returns when all of them are over. */
-    void inflict(List<Strike> strikes) throws CompareException, InterruptedException {
+    void inflict(List<ScheduledFault> scheduledFaults)
+            throws CompareException, InterruptedException {
         // Its end waits for all of them, also if one has failed.
         try (ExecutorService hands = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> all = new ArrayList<>();
-            for (Strike strike : strikes) {
+            for (ScheduledFault scheduled : scheduledFaults) {
                 int number = ++faults;
-                all.add(hands.submit(() -> inflict(number, strike)));
+                all.add(hands.submit(() -> inflict(number, scheduled)));
             }
             try {
                 for (Future<Integer> each : all) {
@@ -87,10 +90,11 @@ public final class Nemesis {
         }
     }
 
-    private int inflict(int number, Strike strike) throws CompareException, InterruptedException {
-        TimeUnit.MILLISECONDS.sleep(strike.afterMillis());
-        Fault fault = strike.fault();
-        String kind = strike.kind().word();
+    private int inflict(int number, ScheduledFault scheduled)
+            throws CompareException, InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(scheduled.afterMillis());
+        Fault fault = scheduled.fault();
+        String kind = scheduled.kind().word();
         history.accept(new Event.FaultBegan(nanos.getAsLong(), number, kind, fault.toString()));
         injector.inflict(fault);
         history.accept(new Event.FaultEnded(nanos.getAsLong(), number));

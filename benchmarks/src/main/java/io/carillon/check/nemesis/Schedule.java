@@ -1,6 +1,7 @@
 package io.carillon.check.nemesis;
 
 import io.carillon.check.nemesis.Fault.Link;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -100,15 +101,15 @@ public final class Schedule {
      * What comes next: one fault, or two, the second a bit later, that don't contradict. Empty if
      * no more is to come.
      */
-    public List<Strike> next() {
+    public List<ScheduledFault> next() {
         if (kinds.isEmpty()) {
             return List.of();
         }
-        Strike first = strike(0);
+        ScheduledFault first = drawFault(0);
         dealt(first);
         if (together && random.nextBoolean() && !kinds.isEmpty()) {
             for (int i = 0; i < DRAWS_MAX; i++) {
-                Strike second = strike(random.nextInt(AFTER_MILLIS_MAX));
+                ScheduledFault second = drawFault(random.nextInt(AFTER_MILLIS_MAX));
                 if (!first.fault().contradicts(second.fault())) {
                     dealt(second);
                     return List.of(first, second);
@@ -119,12 +120,12 @@ public final class Schedule {
     }
 
     /** It comes. A node is upgraded once, and one becomes three once. */
-    private void dealt(Strike strike) {
+    private void dealt(ScheduledFault scheduled) {
         deck.removeLast();
-        if (strike.fault() instanceof Fault.Grow) {
+        if (scheduled.fault() instanceof Fault.Grow) {
             kinds.remove(FaultKind.GROW);
         }
-        if (strike.fault() instanceof Fault.Upgrade(int node)) {
+        if (scheduled.fault() instanceof Fault.Upgrade(int node)) {
             upgraded.add(node);
             if (upgraded.size() == nodes) {
                 kinds.remove(FaultKind.UPGRADE);
@@ -141,9 +142,9 @@ public final class Schedule {
         return deck.getLast();
     }
 
-    private Strike strike(int afterMillis) {
+    private ScheduledFault drawFault(int afterMillis) {
         FaultKind kind = kind();
-        return new Strike(afterMillis, kind, fault(kind));
+        return new ScheduledFault(afterMillis, kind, fault(kind));
     }
 
     private Fault fault(FaultKind kind) {
@@ -195,10 +196,10 @@ public final class Schedule {
                 yield new Fault.Cut(
                         percent + " % of packets lost", links(all, all, percent), millis);
             }
-            case DISK_HANGS -> new Fault.BadDisk(first, Trouble.HANGS, millis);
-            case DISK_SLOW -> new Fault.BadDisk(first, Trouble.SLOW, millis);
-            case DISK_FULL -> new Fault.BadDisk(first, Trouble.FULL, millis);
-            case DISK_FAILS -> new Fault.BadDisk(first, Trouble.FAILS, millis);
+            case DISK_HANGS -> new Fault.BadDisk(first, DiskFault.HANGS, millis);
+            case DISK_SLOW -> new Fault.BadDisk(first, DiskFault.SLOW, millis);
+            case DISK_FULL -> new Fault.BadDisk(first, DiskFault.FULL, millis);
+            case DISK_FAILS -> new Fault.BadDisk(first, DiskFault.FAILS, millis);
             case HANG_KILL -> hangsAndEnds(first, false, millis);
             case POWER -> hangsAndEnds(first, true, millis);
             case CLOCK_AHEAD -> new Fault.WrongClock(first, offMillis(), clockMillis());

@@ -19,12 +19,14 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscribe;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.time.InstantSource;
-import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+
+import java.time.InstantSource;
+import java.util.List;
 
 /** The broker's own decoder reads what the load client writes. */
 final class FramesTest {
@@ -62,9 +64,9 @@ final class FramesTest {
         assertEquals(qos == 0 ? 0 : 777, publish.packetId());
         ByteBuf payload = Unpooled.wrappedBuffer(publish.message().payload());
         assertEquals(300, payload.readableBytes());
-        assertEquals(9, Stamp.publisher(payload, 0));
-        assertEquals(5_000_000_000L, Stamp.number(payload, 0));
-        assertEquals(42, Stamp.nanos(payload, 0));
+        assertEquals(9, PayloadHeader.publisher(payload, 0));
+        assertEquals(5_000_000_000L, PayloadHeader.number(payload, 0));
+        assertEquals(42, PayloadHeader.nanos(payload, 0));
     }
 
     @ParameterizedTest

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A publisher sends what its window, its limit and its schedule let it, and no more. */
 final class PublisherTest {
@@ -97,7 +99,7 @@ final class PublisherTest {
         for (ByteBuf out = channel.readOutbound(); out != null; out = channel.readOutbound()) {
             for (; out.isReadable(); out.skipBytes(PACKET_BYTES)) {
                 int payload = out.readerIndex() + PACKET_BYTES - PAYLOAD_BYTES;
-                times.add(Stamp.nanos(out, payload));
+                times.add(PayloadHeader.nanos(out, payload));
             }
             out.release();
         }

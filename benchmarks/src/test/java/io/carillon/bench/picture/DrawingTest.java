@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.bench.picture.LineChart.Series;
-import io.carillon.bench.picture.Mark.Anchor;
-import io.carillon.bench.picture.Mark.Point;
+import io.carillon.bench.picture.Shape.Anchor;
+import io.carillon.bench.picture.Shape.Point;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,8 +32,8 @@ final class DrawingTest {
                     100,
                     50,
                     List.of(
-                            Mark.box(10, 10, 40, 20, Ink.BLUE),
-                            new Mark.Label(90, 45, "a < b & c", 10, Anchor.END, Ink.TEXT)));
+                            Shape.box(10, 10, 40, 20, Palette.BLUE),
+                            new Shape.Label(90, 45, "a < b & c", 10, Anchor.END, Palette.TEXT)));
 
     @TempDir Path folder;
 
@@ -55,11 +55,11 @@ final class DrawingTest {
         Path file = folder.resolve("drawing.png");
 
         // Without text, so that it needs no font.
-        new Drawing(100, 50, List.of(Mark.box(10, 10, 40, 20, Ink.BLUE))).write(file);
+        new Drawing(100, 50, List.of(Shape.box(10, 10, 40, 20, Palette.BLUE))).write(file);
 
         BufferedImage png = ImageIO.read(file.toFile());
         assertEquals(200, png.getWidth());
-        assertEquals(0xff000000 | Ink.BLUE.rgb(), png.getRGB(40, 40));
+        assertEquals(0xff000000 | Palette.BLUE.rgb(), png.getRGB(40, 40));
         assertEquals(0, png.getRGB(198, 2));
     }
 
@@ -121,16 +121,17 @@ final class DrawingTest {
 
     @Test
     void aChartPutsItsValuesBetweenItsAxes() {
-        Series line = new Series("rate", Ink.GREEN, List.of(new Point(0, 0), new Point(10, 100)));
+        Series line =
+                new Series("rate", Palette.GREEN, List.of(new Point(0, 0), new Point(10, 100)));
         LineChart chart = new LineChart("title", Axis.time(10), Axis.linear(0, 100), List.of(line));
 
-        List<Mark> marks = chart.draw(0, 0, 400, 200);
+        List<Shape> shapes = chart.draw(0, 0, 400, 200);
 
-        Mark.Line drawn =
-                marks.stream()
-                        .filter(Mark.Line.class::isInstance)
-                        .map(Mark.Line.class::cast)
-                        .filter(mark -> mark.ink() == Ink.GREEN)
+        Shape.Line drawn =
+                shapes.stream()
+                        .filter(Shape.Line.class::isInstance)
+                        .map(Shape.Line.class::cast)
+                        .filter(shape -> shape.color() == Palette.GREEN)
                         .findFirst()
                         .orElseThrow();
         Point first = drawn.points().getFirst();

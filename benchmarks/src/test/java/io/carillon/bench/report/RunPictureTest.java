@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.bench.picture.Drawing;
-import io.carillon.bench.picture.Mark;
-import java.util.List;
+import io.carillon.bench.picture.Shape;
+
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 final class RunPictureTest {
     private final Report report = new Report();
@@ -51,9 +53,9 @@ final class RunPictureTest {
     }
 
     private static List<String> labels(Drawing drawing) {
-        return drawing.marks().stream()
-                .filter(Mark.Label.class::isInstance)
-                .map(mark -> ((Mark.Label) mark).words())
+        return drawing.shapes().stream()
+                .filter(Shape.Label.class::isInstance)
+                .map(shape -> ((Shape.Label) shape).words())
                 .toList();
     }
 }

@@ -2,14 +2,16 @@ package io.carillon.check.campaign;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.carillon.check.nemesis.FaultKind.Takes;
+import io.carillon.check.nemesis.FaultKind.Requirement;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 
 class CampaignTest {
-    private final Rounds rounds = new Rounds(1, Set.of(Takes.NOTHING), List.of());
+    private final Rounds rounds = new Rounds(1, Set.of(Requirement.NOTHING), List.of());
     private final List<Integer> ran = new ArrayList<>();
     private final List<Long> written = new ArrayList<>();
     private long now;

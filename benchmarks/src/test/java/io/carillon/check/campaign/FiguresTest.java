@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.compare.CompareException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class FiguresTest {
     private static final Round ROUND =
@@ -35,7 +37,7 @@ class FiguresTest {
 
     private Figures decided() throws IOException, CompareException {
         Path file = Files.writeString(folder.resolve("verdict.json"), VERDICT);
-        return RoundFigures.decided(ROUND, 150_000, Tree.read(file), "again", "there");
+        return RoundFigures.decided(ROUND, 150_000, JsonObject.read(file), "again", "there");
     }
 
     private static Figures undecided() {

@@ -6,36 +6,38 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.check.nemesis.FaultKind;
-import io.carillon.check.nemesis.FaultKind.Takes;
+import io.carillon.check.nemesis.FaultKind.Requirement;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 
 class RoundsTest {
     private static final int MANY = 300;
 
-    private static List<Round> drawn(long seed, Set<Takes> having) {
-        Rounds rounds = new Rounds(seed, having, List.of());
+    private static List<Round> drawn(long seed, Set<Requirement> enabled) {
+        Rounds rounds = new Rounds(seed, enabled, List.of());
         return IntStream.rangeClosed(1, MANY).mapToObj(rounds::round).toList();
     }
 
     private static List<Round> drawn() {
-        return drawn(7, EnumSet.allOf(Takes.class));
+        return drawn(7, EnumSet.allOf(Requirement.class));
     }
 
     @Test
     void aSeedRepeatsThem() {
         assertEquals(drawn(), drawn());
-        assertNotEquals(drawn(), drawn(8, EnumSet.allOf(Takes.class)));
+        assertNotEquals(drawn(), drawn(8, EnumSet.allOf(Requirement.class)));
     }
 
     @Test
     void aRoundCanBeHadWithoutThoseBefore() {
-        Rounds rounds = new Rounds(7, EnumSet.allOf(Takes.class), List.of());
+        Rounds rounds = new Rounds(7, EnumSet.allOf(Requirement.class), List.of());
         assertEquals(drawn().get(41), rounds.round(42));
     }
 
@@ -52,7 +54,7 @@ class RoundsTest {
         for (Fsync fsync : Fsync.values()) {
             assertTrue(rounds.stream().anyMatch(round -> round.fsync() == fsync), fsync.setting());
         }
-        for (FaultKind kind : FaultKind.all(5, EnumSet.allOf(Takes.class))) {
+        for (FaultKind kind : FaultKind.all(5, EnumSet.allOf(Requirement.class))) {
             assertTrue(
                     rounds.stream().anyMatch(round -> round.faults().contains(kind)), kind.word());
         }
@@ -104,9 +106,10 @@ class RoundsTest {
 
     @Test
     void withoutRootThereIsNothingThatTakesIt() {
-        for (Round round : drawn(7, EnumSet.of(Takes.NOTHING))) {
+        for (Round round : drawn(7, EnumSet.of(Requirement.NOTHING))) {
             assertTrue(
-                    round.faults().stream().allMatch(kind -> kind.takes() == Takes.NOTHING),
+                    round.faults().stream()
+                            .allMatch(kind -> kind.requirement() == Requirement.NOTHING),
                     round::toString);
         }
     }

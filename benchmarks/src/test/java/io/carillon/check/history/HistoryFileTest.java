@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class HistoryFileTest {
     @TempDir Path folder;
@@ -35,7 +36,7 @@ class HistoryFileTest {
                         new Event.FaultEnded(15, 1),
                         new Event.NodeFailed(15, "node-1 is not ready"),
                         new Event.RetainedSeen(16, 0, "t/1", -1),
-                        new Event.Ended(17, "a", 1, Ending.GOODBYE));
+                        new Event.Ended(17, "a", 1, CloseReason.GOODBYE));
         Path file = folder.resolve("history.tsv.gz");
         try (HistoryFile history = new HistoryFile(file)) {
             events.forEach(history);

@@ -3,11 +3,13 @@ package io.carillon.check.judge;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.check.history.Ending;
-import io.carillon.check.history.Measure;
+import io.carillon.check.history.CloseReason;
+import io.carillon.check.history.Resource;
+
+import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 /** Each promise, kept in one history and broken in another. */
 class JudgeTest {
@@ -15,12 +17,13 @@ class JudgeTest {
     private static final String ALL = "x/plain/0/+";
 
     /** A publisher on connection 1, a durable subscriber on connection 2. */
-    private static Story pair() {
-        return new Story().connects("pub", 1).connects("sub", 2).subscribes("sub", 2, ALL);
+    private static HistoryBuilder pair() {
+        return new HistoryBuilder().connects("pub", 1).connects("sub", 2).subscribes("sub", 2, ALL);
     }
 
-    private static void times(int expected, Story story, String promise) throws IOException {
-        List<String> broken = story.broken(promise);
+    private static void times(int expected, HistoryBuilder history, String promise)
+            throws IOException {
+        List<String> broken = history.broken(promise);
         assertEquals(expected, broken.size(), broken::toString);
     }
 
@@ -41,9 +44,10 @@ class JudgeTest {
 
     @Test
     void anAcknowledgedMessageThatNeverCameIsFoundWithItsHistory() throws IOException {
-        Story story = pair().sends("pub", 1, 0, T, 1).acknowledged("pub", 1, 0).settles();
-        times(1, story, "P1 acknowledged");
-        List<String> events = story.judged().decisions().getFirst().first().getFirst().events();
+        HistoryBuilder history =
+                pair().sends("pub", 1, 0, T, 1).acknowledged("pub", 1, 0).settles();
+        times(1, history, "P1 acknowledged");
+        List<String> events = history.judged().decisions().getFirst().first().getFirst().events();
         assertTrue(events.stream().anyMatch(line -> line.contains("Subscribed")), events::toString);
         assertTrue(
                 events.stream().anyMatch(line -> line.contains("Acknowledged")), events::toString);
@@ -56,49 +60,49 @@ class JudgeTest {
 
     @Test
     void whatWasSentBeforeTheSubackNeedNotCome() throws IOException {
-        Story story =
-                new Story()
+        HistoryBuilder history =
+                new HistoryBuilder()
                         .connects("pub", 1)
                         .sends("pub", 1, 0, T, 1)
                         .connects("sub", 2)
                         .subscribes("sub", 2, ALL)
                         .acknowledged("pub", 1, 0);
-        times(0, story, "P1");
+        times(0, history, "P1");
     }
 
     @Test
     void aSubscriptionThatWasTakenBackOwesNothing() throws IOException {
-        Story story =
+        HistoryBuilder history =
                 pair().sends("pub", 1, 0, T, 1)
                         .acknowledged("pub", 1, 0)
                         .unsubscribes("sub", 2, ALL);
-        times(0, story, "P1");
+        times(0, history, "P1");
     }
 
     @Test
     void qos2TwiceIsFoundAndQos1TwiceIsNot() throws IOException {
-        Story twice =
+        HistoryBuilder twice =
                 pair().sends("pub", 1, 0, T, 2)
                         .gets("sub", 2, 0, T, 2)
-                        .ends("sub", 2, Ending.CLOSED)
+                        .ends("sub", 2, CloseReason.CLOSED)
                         .asks("sub", 3, true, false)
                         .accepted("sub", 3, true)
                         .gets("sub", 3, 0, T, 2);
         times(1, twice, "P5");
-        Story again =
+        HistoryBuilder again =
                 pair().sends("pub", 1, 0, T, 1).gets("sub", 2, 0, T, 1).gets("sub", 2, 0, T, 1);
         times(0, again, "P5");
     }
 
     @Test
     void aLaterMessageBeforeAnEarlierOneIsFound() throws IOException {
-        Story swapped =
+        HistoryBuilder swapped =
                 pair().sends("pub", 1, 0, T, 1)
                         .sends("pub", 1, 1, T, 1)
                         .gets("sub", 2, 1, T, 1)
                         .gets("sub", 2, 0, T, 1);
         times(1, swapped, "P4");
-        Story repeated =
+        HistoryBuilder repeated =
                 pair().sends("pub", 1, 0, T, 1)
                         .sends("pub", 1, 1, T, 1)
                         .gets("sub", 2, 0, T, 1)
@@ -110,8 +114,8 @@ class JudgeTest {
     /** The first time it was for nobody; who subscribed since has the repetition only. */
     @Test
     void aRepetitionIsNotOutOfOrderForWhoSubscribedSince() throws IOException {
-        Story since =
-                new Story()
+        HistoryBuilder since =
+                new HistoryBuilder()
                         .connects("pub", 1)
                         .sends("pub", 1, 0, T, 1)
                         .connects("sub", 2)
@@ -121,8 +125,8 @@ class JudgeTest {
                         .sends("pub", 1, 0, T, 1)
                         .gets("sub", 2, 0, T, 1);
         times(0, since, "P4");
-        Story meanwhile =
-                new Story()
+        HistoryBuilder meanwhile =
+                new HistoryBuilder()
                         .connects("pub", 1)
                         .connects("sub", 2)
                         .asksFor("sub", 2, T)
@@ -133,7 +137,7 @@ class JudgeTest {
                         .gets("sub", 2, 0, T, 1)
                         .subscribed("sub", 2, T);
         times(0, meanwhile, "P4");
-        Story before =
+        HistoryBuilder before =
                 pair().sends("pub", 1, 0, T, 1)
                         .sends("pub", 1, 1, T, 1)
                         .gets("sub", 2, 1, T, 1)
@@ -144,17 +148,17 @@ class JudgeTest {
 
     @Test
     void twoQosHaveNoOrderBetweenThem() throws IOException {
-        Story story =
+        HistoryBuilder history =
                 pair().sends("pub", 1, 0, T, 2)
                         .sends("pub", 1, 1, T, 1)
                         .gets("sub", 2, 1, T, 1)
                         .gets("sub", 2, 0, T, 2);
-        times(0, story, "P4");
+        times(0, history, "P4");
     }
 
     @Test
     void aFormerConnectionThatIsStillHeardIsFound() throws IOException {
-        Story moved = new Story().connects("pub", 1).asks("pub", 2, true, false);
+        HistoryBuilder moved = new HistoryBuilder().connects("pub", 1).asks("pub", 2, true, false);
         moved.accepted("pub", 2, true).sends("pub", 1, 0, T, 1);
         times(0, moved, "P2");
         times(1, moved.acknowledged("pub", 1, 0), "P2");
@@ -162,7 +166,7 @@ class JudgeTest {
 
     @Test
     void aMessageOnAFormerConnectionIsFoundIfItWasSentLater() throws IOException {
-        Story moved = pair().sends("pub", 1, 0, T, 1).asks("sub", 3, true, false);
+        HistoryBuilder moved = pair().sends("pub", 1, 0, T, 1).asks("sub", 3, true, false);
         moved.accepted("sub", 3, true).strays("sub", 2, 0);
         times(0, moved, "P2");
         times(1, moved.sends("pub", 1, 1, T, 1).strays("sub", 2, 1), "P2");
@@ -170,26 +174,28 @@ class JudgeTest {
 
     @Test
     void aFormerConnectionThatStaysOpenIsFoundUnlessThereWasAFault() throws IOException {
-        Story calm = pair().asks("sub", 3, true, false).accepted("sub", 3, true);
-        times(1, calm.ends("sub", 2, Ending.LEFT_OPEN), "P2");
-        Story fault = pair().asks("sub", 3, true, false).accepted("sub", 3, true).fault(1);
-        times(0, fault.ends("sub", 2, Ending.LEFT_OPEN), "P2");
+        HistoryBuilder calm = pair().asks("sub", 3, true, false).accepted("sub", 3, true);
+        times(1, calm.ends("sub", 2, CloseReason.LEFT_OPEN), "P2");
+        HistoryBuilder fault = pair().asks("sub", 3, true, false).accepted("sub", 3, true).fault(1);
+        times(0, fault.ends("sub", 2, CloseReason.LEFT_OPEN), "P2");
     }
 
     @Test
     void aLostSessionIsFound() throws IOException {
-        Story story = pair().ends("sub", 2, Ending.CLOSED).asks("sub", 3, true, false);
-        times(1, story.accepted("sub", 3, false), "P1 session");
+        HistoryBuilder history =
+                pair().ends("sub", 2, CloseReason.CLOSED).asks("sub", 3, true, false);
+        times(1, history.accepted("sub", 3, false), "P1 session");
     }
 
     @Test
     void aSessionThatCannotBeIsFound() throws IOException {
-        Story fromNothing = new Story().asks("sub", 1, true, false).accepted("sub", 1, true);
+        HistoryBuilder fromNothing =
+                new HistoryBuilder().asks("sub", 1, true, false).accepted("sub", 1, true);
         times(1, fromNothing, "P1 session");
-        Story perhaps =
-                new Story()
+        HistoryBuilder perhaps =
+                new HistoryBuilder()
                         .asks("sub", 1, true, false)
-                        .ends("sub", 1, Ending.SILENT)
+                        .ends("sub", 1, CloseReason.SILENT)
                         .asks("sub", 2, true, false)
                         .accepted("sub", 2, true);
         times(0, perhaps, "P1 session");
@@ -197,37 +203,37 @@ class JudgeTest {
 
     @Test
     void retainedMessagesThatDifferAreFound() throws IOException {
-        Story story = new Story().connects("a", 1).connects("b", 2);
-        story.writes("a", 1, 0, "x/retained/0").writes("b", 2, 1, "x/retained/0");
-        story.acknowledged("a", 1, 0).acknowledged("b", 2, 1);
-        times(0, story.sees(0, "x/retained/0", 0), "P6");
-        times(1, story.sees(1, "x/retained/0", 1), "P6");
+        HistoryBuilder history = new HistoryBuilder().connects("a", 1).connects("b", 2);
+        history.writes("a", 1, 0, "x/retained/0").writes("b", 2, 1, "x/retained/0");
+        history.acknowledged("a", 1, 0).acknowledged("b", 2, 1);
+        times(0, history.sees(0, "x/retained/0", 0), "P6");
+        times(1, history.sees(1, "x/retained/0", 1), "P6");
     }
 
     @Test
     void anOlderOrMissingRetainedMessageIsFound() throws IOException {
-        Story story = new Story().connects("a", 1).connects("b", 2);
-        story.writes("a", 1, 0, "x/retained/0").acknowledged("a", 1, 0);
-        story.writes("b", 2, 1, "x/retained/0").acknowledged("b", 2, 1);
-        times(1, story.sees(0, "x/retained/0", 0), "P6");
-        times(1, story.sees(0, "x/retained/0", -1), "P6");
-        times(0, story.sees(0, "x/retained/0", 1), "P6");
+        HistoryBuilder history = new HistoryBuilder().connects("a", 1).connects("b", 2);
+        history.writes("a", 1, 0, "x/retained/0").acknowledged("a", 1, 0);
+        history.writes("b", 2, 1, "x/retained/0").acknowledged("b", 2, 1);
+        times(1, history.sees(0, "x/retained/0", 0), "P6");
+        times(1, history.sees(0, "x/retained/0", -1), "P6");
+        times(0, history.sees(0, "x/retained/0", 1), "P6");
     }
 
     /** The standard orders messages of one QoS only. */
     @Test
     void retainedMessagesOfOneConnectionAreInOrderByQoS() throws IOException {
         for (int qos = 1; qos <= 2; qos++) {
-            Story story = new Story().connects("a", 1);
-            story.writes("a", 1, 0, "x/retained/0", qos).writes("a", 1, 1, "x/retained/0", 1);
-            story.acknowledged("a", 1, 1).acknowledged("a", 1, 0);
-            times(qos == 1 ? 1 : 0, story.sees(0, "x/retained/0", 0), "P6");
+            HistoryBuilder history = new HistoryBuilder().connects("a", 1);
+            history.writes("a", 1, 0, "x/retained/0", qos).writes("a", 1, 1, "x/retained/0", 1);
+            history.acknowledged("a", 1, 1).acknowledged("a", 1, 0);
+            times(qos == 1 ? 1 : 0, history.sees(0, "x/retained/0", 0), "P6");
         }
     }
 
     /** An heir on connection 1, a mortal on connection 2. */
-    private static Story mortal() {
-        return new Story()
+    private static HistoryBuilder mortal() {
+        return new HistoryBuilder()
                 .connects("heir", 1)
                 .subscribes("heir", 1, "x/will/#")
                 .asks("mortal", 2, false, true)
@@ -236,7 +242,7 @@ class JudgeTest {
 
     @Test
     void aWillThatIsOwedComesOnce() throws IOException {
-        Story dropped = mortal().ends("mortal", 2, Ending.DROPPED);
+        HistoryBuilder dropped = mortal().ends("mortal", 2, CloseReason.DROPPED);
         times(1, dropped, "P7");
         times(0, dropped.getsWill("heir", 1, 2), "P7");
         times(1, dropped.getsWill("heir", 1, 2), "P7");
@@ -245,53 +251,55 @@ class JudgeTest {
     /** A will has as many heirs as there are, and is one will. */
     @Test
     void aWillThatWentWrongWithTwoHeirsIsOneViolation() throws IOException {
-        Story story =
-                new Story()
+        HistoryBuilder history =
+                new HistoryBuilder()
                         .connects("heir", 1)
                         .subscribes("heir", 1, "x/will/#")
                         .connects("other", 3)
                         .subscribes("other", 3, "x/will/#")
                         .asks("mortal", 2, false, true)
                         .accepted("mortal", 2, false)
-                        .ends("mortal", 2, Ending.DROPPED);
+                        .ends("mortal", 2, CloseReason.DROPPED);
         assertEquals(
                 List.of(
                         "the will of connection 2 of mortal never came to heir, never came to"
                                 + " other"),
-                story.broken("P7"));
+                history.broken("P7"));
         Verdict.Decision wills =
-                story.judged().decisions().stream()
+                history.judged().decisions().stream()
                         .filter(decision -> decision.promise().startsWith("P7"))
                         .findFirst()
                         .orElseThrow();
         assertEquals(1, wills.checked());
         assertEquals(1, wills.violations());
-        times(1, story.getsWill("heir", 1, 2), "P7");
-        times(0, story.getsWill("other", 3, 2), "P7");
+        times(1, history.getsWill("heir", 1, 2), "P7");
+        times(0, history.getsWill("other", 3, 2), "P7");
     }
 
     @Test
     void aWillThatIsOwedWhenAllIsOverIsNotWaitedFor() throws IOException {
-        times(0, mortal().settles().ends("mortal", 2, Ending.DROPPED), "P7");
+        times(0, mortal().settles().ends("mortal", 2, CloseReason.DROPPED), "P7");
     }
 
     @Test
     void aWillAfterAGoodbyeIsFoundUnlessThereWasAFault() throws IOException {
-        Story calm = mortal().ends("mortal", 2, Ending.GOODBYE).getsWill("heir", 1, 2);
+        HistoryBuilder calm =
+                mortal().ends("mortal", 2, CloseReason.GOODBYE).getsWill("heir", 1, 2);
         times(1, calm, "P7");
-        Story fault = mortal().fault(1).ends("mortal", 2, Ending.GOODBYE).faultEnds(1);
+        HistoryBuilder fault =
+                mortal().fault(1).ends("mortal", 2, CloseReason.GOODBYE).faultEnds(1);
         times(0, fault.getsWill("heir", 1, 2), "P7");
     }
 
     @Test
     void aWillOfOneWhoLivesIsFound() throws IOException {
-        Story story = mortal().getsWill("heir", 1, 2).sends("mortal", 2, 0, T, 1);
-        times(1, story.acknowledged("mortal", 2, 0), "P7");
+        HistoryBuilder history = mortal().getsWill("heir", 1, 2).sends("mortal", 2, 0, T, 1);
+        times(1, history.acknowledged("mortal", 2, 0), "P7");
     }
 
     /** A publisher on connection 1, two members on 2 and 3. */
-    private static Story group() {
-        return new Story()
+    private static HistoryBuilder group() {
+        return new HistoryBuilder()
                 .connects("pub", 1)
                 .connects("m1", 2)
                 .subscribes("m1", 2, "$share/g/" + ALL)
@@ -301,40 +309,40 @@ class JudgeTest {
 
     @Test
     void aSharedMessageComesToOneMember() throws IOException {
-        Story none = group().sends("pub", 1, 0, T, 1).acknowledged("pub", 1, 0);
+        HistoryBuilder none = group().sends("pub", 1, 0, T, 1).acknowledged("pub", 1, 0);
         times(1, none, "P1 shared");
-        Story one = none.gets("m1", 2, 0, T, 1);
+        HistoryBuilder one = none.gets("m1", 2, 0, T, 1);
         times(0, one, "P1 shared");
         times(1, one.gets("m2", 3, 0, T, 1), "P1 shared");
     }
 
     @Test
     void aSharedQos2MessageForTwoIsFoundWhileThereAreFaultsToo() throws IOException {
-        Story calm = group().sends("pub", 1, 0, T, 2).gets("m1", 2, 0, T, 2);
+        HistoryBuilder calm = group().sends("pub", 1, 0, T, 2).gets("m1", 2, 0, T, 2);
         times(1, calm.gets("m2", 3, 0, T, 2), "P1 shared");
-        Story fault = group().sends("pub", 1, 0, T, 2).gets("m1", 2, 0, T, 2).fault(1);
+        HistoryBuilder fault = group().sends("pub", 1, 0, T, 2).gets("m1", 2, 0, T, 2).fault(1);
         fault.gets("m2", 3, 0, T, 2).faultEnds(1);
         times(1, fault, "P1 shared");
     }
 
     @Test
     void aSharedQos1MessageMayComeAgainWhenItsMemberLeft() throws IOException {
-        Story story = group().sends("pub", 1, 0, T, 1).gets("m1", 2, 0, T, 1);
-        story.ends("m1", 2, Ending.DROPPED).gets("m2", 3, 0, T, 1);
-        times(0, story, "P1 shared");
+        HistoryBuilder history = group().sends("pub", 1, 0, T, 1).gets("m1", 2, 0, T, 1);
+        history.ends("m1", 2, CloseReason.DROPPED).gets("m2", 3, 0, T, 1);
+        times(0, history, "P1 shared");
     }
 
     @Test
     void aSharedQos1MessageMayComeAgainToItsMember() throws IOException {
-        Story story = group().sends("pub", 1, 0, T, 1).gets("m1", 2, 0, T, 1);
-        story.asks("m1", 4, true, false).accepted("m1", 4, true).gets("m1", 4, 0, T, 1);
-        times(0, story, "P1 shared");
+        HistoryBuilder history = group().sends("pub", 1, 0, T, 1).gets("m1", 2, 0, T, 1);
+        history.asks("m1", 4, true, false).accepted("m1", 4, true).gets("m1", 4, 0, T, 1);
+        times(0, history, "P1 shared");
     }
 
     @Test
     void aTransientSubscriberIsOwedWhatIsSentInQuietTimes() throws IOException {
-        Story story =
-                new Story()
+        HistoryBuilder history =
+                new HistoryBuilder()
                         .connects("pub", 1)
                         .asks("sub", 2, false, false)
                         .accepted("sub", 2, false)
@@ -343,22 +351,22 @@ class JudgeTest {
                         .sends("pub", 1, 0, T, 1)
                         .acknowledged("pub", 1, 0)
                         .quiet(7);
-        times(1, story, "P3");
-        times(1, story.fault(1), "P3");
-        times(0, story.gets("sub", 2, 0, T, 1), "P3");
+        times(1, history, "P3");
+        times(1, history.fault(1), "P3");
+        times(0, history.gets("sub", 2, 0, T, 1), "P3");
     }
 
     @Test
     void whatComesAfterAnUnsubackIsFound() throws IOException {
-        Story story = pair().unsubscribes("sub", 2, ALL).sends("pub", 1, 0, T, 1);
-        times(1, story.gets("sub", 2, 0, T, 1), "P3");
+        HistoryBuilder history = pair().unsubscribes("sub", 2, ALL).sends("pub", 1, 0, T, 1);
+        times(1, history.gets("sub", 2, 0, T, 1), "P3");
     }
 
     @Test
     void whoIsNotServedInTheEndIsFound() throws IOException {
-        Story away = pair().ends("sub", 2, Ending.CLOSED).settles();
+        HistoryBuilder away = pair().ends("sub", 2, CloseReason.CLOSED).settles();
         assertEquals(List.of("sub is not connected"), away.broken("P9"));
-        Story unanswered = pair().sends("pub", 1, 0, T, 1).settles();
+        HistoryBuilder unanswered = pair().sends("pub", 1, 0, T, 1).settles();
         assertEquals(List.of("message 0 of pub has no answer"), unanswered.broken("P9"));
     }
 
@@ -389,15 +397,15 @@ class JudgeTest {
 
     @Test
     void whoIsAwayBecauseItWantsToDoesNotWaitForTheEndOfAFault() throws IOException {
-        Story before =
-                new Story()
+        HistoryBuilder before =
+                new HistoryBuilder()
                         .connects("pub", 1)
                         .connects("mortal", 2)
                         .sends("pub", 1, 0, T, 1)
                         .acknowledged("pub", 1, 0)
                         .sends("mortal", 2, 1, T, 1)
                         .acknowledged("mortal", 2, 1)
-                        .ends("mortal", 2, Ending.DROPPED)
+                        .ends("mortal", 2, CloseReason.DROPPED)
                         .fault(1)
                         .sends("pub", 1, 2, T, 1)
                         .acknowledged("pub", 1, 2);
@@ -407,7 +415,7 @@ class JudgeTest {
 
     @Test
     void whoHasAWillPublishesTooSeldomToShowTheEndOfAFault() throws IOException {
-        Story story =
+        HistoryBuilder history =
                 mortal().connects("pub", 3)
                         .sends("pub", 3, 0, T, 1)
                         .acknowledged("pub", 3, 0)
@@ -416,12 +424,12 @@ class JudgeTest {
                         .fault(1)
                         .sends("pub", 3, 2, T, 1)
                         .acknowledged("pub", 3, 2);
-        assertEquals(2_000_000_000L, story.judged().recoveries().getFirst().nanos());
+        assertEquals(2_000_000_000L, history.judged().recoveries().getFirst().nanos());
     }
 
     @Test
     void ofFaultsTogetherEachIsFeltFromItsOwnBegin() throws IOException {
-        Story story =
+        HistoryBuilder history =
                 pair().sends("pub", 1, 0, T, 1)
                         .acknowledged("pub", 1, 0)
                         .fault(1)
@@ -431,45 +439,47 @@ class JudgeTest {
                         .acknowledged("pub", 1, 1);
         assertEquals(
                 List.of(4_000_000_000L, 3_000_000_000L),
-                story.judged().recoveries().stream().map(Recovery::nanos).toList());
+                history.judged().recoveries().stream().map(Recovery::nanos).toList());
     }
 
     @Test
     void whatIsHeldAfterAllIsDrainedIsALeak() throws IOException {
-        Story story =
-                new Story()
-                        .holds(0, Measure.SESSIONS, 0, false)
-                        .holds(1, Measure.SESSIONS, 0, false)
-                        .holds(0, Measure.SESSIONS, 0, true)
-                        .holds(1, Measure.SESSIONS, 1, true);
+        HistoryBuilder history =
+                new HistoryBuilder()
+                        .holds(0, Resource.SESSIONS, 0, false)
+                        .holds(1, Resource.SESSIONS, 0, false)
+                        .holds(0, Resource.SESSIONS, 0, true)
+                        .holds(1, Resource.SESSIONS, 1, true);
         assertEquals(
                 List.of("node 2 has 1 durable sessions; before all began it had 0"),
-                story.broken("P8"));
+                history.broken("P8"));
     }
 
     @Test
     void whatWasHeldBeforeMayBeHeldAgain() throws IOException {
-        Story story =
-                new Story().holds(0, Measure.ROUTES, 3, false).holds(0, Measure.ROUTES, 3, true);
-        times(0, story, "P8");
+        HistoryBuilder history =
+                new HistoryBuilder()
+                        .holds(0, Resource.ROUTES, 3, false)
+                        .holds(0, Resource.ROUTES, 3, true);
+        times(0, history, "P8");
     }
 
     @Test
     void memoryAndDiskMayGrowWithinABound() throws IOException {
-        long most = 1_000 + Measure.HEAP_BYTES.moreMax();
-        Story story =
-                new Story()
-                        .holds(0, Measure.HEAP_BYTES, 1_000, false)
-                        .holds(0, Measure.HEAP_BYTES, most, true);
-        times(0, story, "P8");
-        times(1, story.holds(0, Measure.HEAP_BYTES, most + 1, true), "P8");
+        long most = 1_000 + Resource.HEAP_BYTES.moreMax();
+        HistoryBuilder history =
+                new HistoryBuilder()
+                        .holds(0, Resource.HEAP_BYTES, 1_000, false)
+                        .holds(0, Resource.HEAP_BYTES, most, true);
+        times(0, history, "P8");
+        times(1, history.holds(0, Resource.HEAP_BYTES, most + 1, true), "P8");
     }
 
     /** A second lies between two events. */
     @Test
     void aFaultIsFeltUntilPublishersAreAcknowledgedAgain() throws IOException {
         Timeline timeline =
-                new Story()
+                new HistoryBuilder()
                         .connects("pub", 1)
                         .fault(1)
                         .sends("pub", 1, 0, T, 1)

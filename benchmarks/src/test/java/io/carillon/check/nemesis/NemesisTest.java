@@ -5,17 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.carillon.check.nemesis.Fault.Link;
 import io.carillon.compare.CompareException;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Test;
 
 /** What faults do to a site that writes it down. */
 class NemesisTest {
-    private final Notes site = new Notes();
-    private final FaultInjector injector = new FaultInjector(site);
+    private final Notes target = new Notes();
+    private final FaultInjector injector = new FaultInjector(target);
 
     @Test
     void whatTwoCutsLoseAddsUp() throws Exception {
@@ -25,19 +27,19 @@ class NemesisTest {
         try (ExecutorService hands = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<?> longer =
                     hands.submit(() -> inflict(new Fault.Cut("a", List.of(common), 400)));
-            site.await("cut");
+            target.await("cut");
             inflict(new Fault.Cut("b", List.of(loss, other), 1));
             longer.get();
         }
         assertEquals(
                 List.of(List.of(common), List.of(common, loss, other), List.of(common), List.of()),
-                site.cuts);
+                target.cuts);
     }
 
     @Test
     void aClockIsSetRightAgain() throws Exception {
         injector.inflict(new Fault.WrongClock(1, -60_000, 1));
-        assertEquals(List.of("clock 1 -60000", "clock 1 0", "ready 1"), site.notes);
+        assertEquals(List.of("clock 1 -60000", "clock 1 0", "ready 1"), target.notes);
     }
 
     @Test
@@ -51,13 +53,13 @@ class NemesisTest {
                         "clock 1 0",
                         "ready 0",
                         "ready 1"),
-                site.notes);
+                target.notes);
     }
 
     @Test
     void whoJoinsLeaves() throws Exception {
         injector.inflict(new Fault.Scale(3, 1));
-        assertEquals(List.of("join 3", "leave 3"), site.notes);
+        assertEquals(List.of("join 3", "leave 3"), target.notes);
     }
 
     @Test
@@ -65,7 +67,7 @@ class NemesisTest {
         injector.inflict(new Fault.Restart(List.of(1, 0)));
         assertEquals(
                 List.of("terminate 1", "launch 1", "ready 1", "terminate 0", "launch 0", "ready 0"),
-                site.notes);
+                target.notes);
     }
 
     @Test
@@ -80,7 +82,7 @@ class NemesisTest {
                         "restore 1",
                         "launch 1",
                         "ready 1"),
-                site.notes);
+                target.notes);
     }
 
     @Test
@@ -96,33 +98,33 @@ class NemesisTest {
                         "configure 1 []",
                         "launch 1",
                         "ready 1"),
-                site.notes);
+                target.notes);
     }
 
     @Test
     void whoWasAloneHasEndedBeforeItIsOneOfThree() throws Exception {
         injector.inflict(new Fault.Grow(3));
-        assertEquals(List.of("terminate 0", "grow 3"), site.notes);
+        assertEquals(List.of("terminate 0", "grow 3"), target.notes);
     }
 
     @Test
     void aNodeIsUpgradedOnceItHasEnded() throws Exception {
         injector.inflict(new Fault.Upgrade(1));
-        assertEquals(List.of("terminate 1", "exchange 1", "launch 1", "ready 1"), site.notes);
+        assertEquals(List.of("terminate 1", "exchange 1", "launch 1", "ready 1"), target.notes);
     }
 
     @Test
     void whatComesTogetherIsBroughtToItsEndThoughOneFails() {
-        site.fails = 2;
+        target.fails = 2;
         Schedule schedule = new Schedule(1, List.of(FaultKind.KILL), 3, true);
-        List<Strike> strikes =
+        List<ScheduledFault> scheduledFaults =
                 List.of(
-                        new Strike(0, FaultKind.KILL, new Fault.Kill(List.of(2), 1)),
-                        new Strike(50, FaultKind.KILL, new Fault.Kill(List.of(1), 1)));
+                        new ScheduledFault(0, FaultKind.KILL, new Fault.Kill(List.of(2), 1)),
+                        new ScheduledFault(50, FaultKind.KILL, new Fault.Kill(List.of(1), 1)));
         List<Object> events = new ArrayList<>();
         Nemesis nemesis =
                 new Nemesis(
-                        site,
+                        target,
                         schedule,
                         () -> 0,
                         event -> {
@@ -130,10 +132,11 @@ class NemesisTest {
                                 events.add(event);
                             }
                         });
-        CompareException why = assertThrows(CompareException.class, () -> nemesis.inflict(strikes));
+        CompareException why =
+                assertThrows(CompareException.class, () -> nemesis.inflict(scheduledFaults));
         assertEquals("node 2 does not come back", why.getMessage());
         assertEquals(2, nemesis.faults());
-        assertEquals(2, site.count("launch"));
+        assertEquals(2, target.count("launch"));
         assertEquals(3, events.size(), "two began, one has ended");
     }
 
@@ -145,7 +148,7 @@ class NemesisTest {
         }
     }
 
-    private static final class Notes implements Site {
+    private static final class Notes implements FaultTarget {
         final List<String> notes = new ArrayList<>();
         final List<List<Link>> cuts = new ArrayList<>();
         int fails = -1;

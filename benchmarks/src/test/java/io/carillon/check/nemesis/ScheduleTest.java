@@ -6,18 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.check.nemesis.FaultKind.Takes;
+import io.carillon.check.nemesis.FaultKind.Requirement;
+
+import org.junit.jupiter.api.Test;
+
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
     private static final int NODES = 5;
 
-    private static List<List<Strike>> drawn(long seed, boolean together, int count) {
-        List<FaultKind> all = FaultKind.all(NODES, EnumSet.allOf(Takes.class));
+    private static List<List<ScheduledFault>> drawn(long seed, boolean together, int count) {
+        List<FaultKind> all = FaultKind.all(NODES, EnumSet.allOf(Requirement.class));
         Schedule schedule = new Schedule(seed, all, NODES, together);
         return Stream.generate(schedule::next).limit(count).toList();
     }
@@ -34,24 +36,31 @@ class ScheduleTest {
 
     @Test
     void everyKindComesAsOften() {
-        int kinds = FaultKind.all(NODES, EnumSet.allOf(Takes.class)).size();
+        int kinds = FaultKind.all(NODES, EnumSet.allOf(Requirement.class)).size();
         assertEquals(kinds, drawn(1, false, kinds).stream().distinct().count());
     }
 
     @Test
     void aloneUnlessTwoAreAskedFor() {
-        assertTrue(drawn(3, false, 200).stream().allMatch(strikes -> strikes.size() == 1));
-        long pairs = drawn(3, true, 200).stream().filter(strikes -> strikes.size() == 2).count();
+        assertTrue(
+                drawn(3, false, 200).stream()
+                        .allMatch(scheduledFaults -> scheduledFaults.size() == 1));
+        long pairs =
+                drawn(3, true, 200).stream()
+                        .filter(scheduledFaults -> scheduledFaults.size() == 2)
+                        .count();
         assertTrue(pairs > 50 && pairs < 150, pairs + " of 200");
     }
 
     @Test
     void twoAtOnceDoNotContradict() {
-        for (List<Strike> strikes : drawn(4, true, 2_000)) {
-            assertEquals(0, strikes.getFirst().afterMillis());
-            if (strikes.size() == 2) {
-                Fault second = strikes.getLast().fault();
-                assertFalse(strikes.getFirst().fault().contradicts(second), strikes::toString);
+        for (List<ScheduledFault> scheduledFaults : drawn(4, true, 2_000)) {
+            assertEquals(0, scheduledFaults.getFirst().afterMillis());
+            if (scheduledFaults.size() == 2) {
+                Fault second = scheduledFaults.getLast().fault();
+                assertFalse(
+                        scheduledFaults.getFirst().fault().contradicts(second),
+                        scheduledFaults::toString);
             }
         }
     }
@@ -61,7 +70,7 @@ class ScheduleTest {
         Fault kill = new Fault.Kill(List.of(0, 1), 1);
         assertTrue(kill.contradicts(new Fault.Pause(1, 1)));
         assertTrue(kill.contradicts(new Fault.KillWhilePaused(2, 0, 1, 1)));
-        assertTrue(kill.contradicts(new Fault.BadDisk(0, Trouble.SLOW, 1)));
+        assertTrue(kill.contradicts(new Fault.BadDisk(0, DiskFault.SLOW, 1)));
         assertFalse(kill.contradicts(new Fault.Pause(2, 1)));
         assertFalse(kill.contradicts(new Fault.Cut("cut", List.of(), 1)));
         assertFalse(kill.contradicts(new Fault.WrongClock(1, 1, 1)));
@@ -92,7 +101,7 @@ class ScheduleTest {
         assertTrue(
                 Stream.generate(schedule::next)
                         .limit(100)
-                        .anyMatch(strikes -> strikes.size() == 2));
+                        .anyMatch(scheduledFaults -> scheduledFaults.size() == 2));
     }
 
     @Test
@@ -139,9 +148,9 @@ class ScheduleTest {
         assertFalse(new Fault.Upgrade(0).contradicts(new Fault.Pause(1, 1)));
     }
 
-    private static Stream<Integer> upgraded(List<Strike> strikes) {
-        return strikes.stream()
-                .map(Strike::fault)
+    private static Stream<Integer> upgraded(List<ScheduledFault> scheduledFaults) {
+        return scheduledFaults.stream()
+                .map(ScheduledFault::fault)
                 .filter(Fault.Upgrade.class::isInstance)
                 .map(fault -> ((Fault.Upgrade) fault).node());
     }
@@ -150,7 +159,8 @@ class ScheduleTest {
     void oneNodeBecomesThreeOnce() {
         Schedule schedule = new Schedule(1, List.of(FaultKind.GROW), 1, true);
         assertEquals(
-                List.of(new Fault.Grow(3)), schedule.next().stream().map(Strike::fault).toList());
+                List.of(new Fault.Grow(3)),
+                schedule.next().stream().map(ScheduledFault::fault).toList());
         assertEquals(List.of(), schedule.next());
     }
 

@@ -1,0 +1,112 @@
+package io.carillon.check;
+
+import io.carillon.check.history.Event;
+import io.carillon.check.history.Resource;
+import io.carillon.check.load.LoadContext;
+import io.carillon.compare.CompareException;
+import io.carillon.nodes.Node;
+import io.carillon.nodes.Nodes;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** What this program's own nodes hold for clients, before a run and once all is drained. */
+final class ResourceUsage {
+    private static final int LOOK_EVERY_MILLIS = 500;
+
+    private final Nodes nodes;
+    private final LoadContext context;
+    private List<Map<Resource, Long>> before = List.of();
+
+    ResourceUsage(Nodes nodes, LoadContext context) {
+        this.nodes = nodes;
+        this.context = context;
+    }
+
+    /** Records what they hold while no client has come. */
+    void before() throws CompareException, InterruptedException {
+        before = all();
+        record(before, false);
+    }
+
+    /** Gives them that time to let go of it all, and records what they hold then. */
+    void after(long millisMax) throws CompareException, InterruptedException {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
+        List<Map<Resource, Long>> now = all();
+        while (!isDrained(now) && System.nanoTime() < end) {
+            TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
+            now = all();
+        }
+        record(now, true);
+    }
+
+    private boolean isDrained(List<Map<Resource, Long>> now) {
+        for (int node = 0; node < now.size(); node++) {
+            // Who has come since had nothing.
+            Map<Resource, Long> first = node < before.size() ? before.get(node) : Map.of();
+            for (Map.Entry<Resource, Long> each : now.get(node).entrySet()) {
+                Resource measure = each.getKey();
+                long most = first.getOrDefault(measure, 0L) + measure.moreMax();
+                if (each.getValue() > most) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private List<Map<Resource, Long>> all() throws CompareException, InterruptedException {
+        List<Map<Resource, Long>> all = new ArrayList<>();
+        for (Node node : nodes.all()) {
+            node.awaitReady();
+            Map<Resource, Long> held = new EnumMap<>(Resource.class);
+            for (Resource measure : Resource.values()) {
+                if (measure != Resource.HEAP_BYTES || Node.tellsHeap()) {
+                    held.put(measure, amount(node, measure));
+                }
+            }
+            all.add(held);
+        }
+        return all;
+    }
+
+    private static long amount(Node node, Resource measure)
+            throws CompareException, InterruptedException {
+        return switch (measure) {
+            case HEAP_BYTES -> node.heapBytes();
+            case DISK_BYTES -> node.diskBytes();
+            case CONNECTIONS,
+                    CLIENTS,
+                    SESSIONS,
+                    SUBSCRIPTIONS,
+                    SHARED,
+                    QUEUED,
+                    QUEUED_BYTES,
+                    RETAINED,
+                    RETAINED_BYTES,
+                    ROUTES,
+                    UNCOMMITTED_BYTES,
+                    UNANSWERED_BYTES ->
+                    (long) node.metric(measure.metric());
+        };
+    }
+
+    private void record(List<Map<Resource, Long>> all, boolean drained) {
+        for (int node = 0; node < all.size(); node++) {
+            int number = node;
+            all.get(node)
+                    .forEach(
+                            (measure, amount) ->
+                                    context.record(
+                                            new Event.Held(
+                                                    context.nanos(),
+                                                    number,
+                                                    measure,
+                                                    amount,
+                                                    drained)));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.carillon.check.judge;
+
+import io.carillon.check.history.Event;
+import io.carillon.check.history.Resource;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Once all sessions have ended, nodes hold no more than before the first one began. */
+final class DrainRule implements Rule {
+    private final Findings findings;
+    private final Map<What, Long> before = new HashMap<>();
+    private long checked;
+
+    private record What(int node, Resource measure) {}
+
+    DrainRule(Findings findings) {
+        this.findings = findings;
+    }
+
+    @Override
+    public String promise() {
+        return "P8 nothing is held once all is drained";
+    }
+
+    @Override
+    public void see(Event event) {
+        if (event instanceof Event.Held held) {
+            What what = new What(held.node(), held.measure());
+            if (held.drained()) {
+                drained(held, before.getOrDefault(what, 0L));
+            } else {
+                before.put(what, held.amount());
+            }
+        }
+    }
+
+    private void drained(Event.Held held, long before) {
+        checked++;
+        if (held.amount() > before + held.measure().moreMax()) {
+            findings.add(
+                    "node %d has %,d %s; before all began it had %,d"
+                            .formatted(
+                                    held.node() + 1,
+                                    held.amount(),
+                                    held.measure().meaning(),
+                                    before),
+                    Set.of(),
+                    Set.of(),
+                    held.nanos(),
+                    held.nanos());
+        }
+    }
+
+    @Override
+    public void end() {
+        // All was said when it was due.
+    }
+
+    @Override
+    public long checked() {
+        return checked;
+    }
+}

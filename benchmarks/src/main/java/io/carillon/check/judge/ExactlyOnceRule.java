@@ -1,0 +1,80 @@
+package io.carillon.check.judge;
+
+import io.carillon.check.history.Event;
+import io.carillon.check.judge.Messages.Message;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** A QoS 2 message comes once to a session, and a QoS 0 message not twice. */
+final class ExactlyOnceRule implements Rule {
+    private final Messages messages;
+    private final Findings findings;
+    private final Set<Integer> durable = new HashSet<>();
+    private final Map<String, BitSet> got = new HashMap<>();
+    private long checked;
+
+    ExactlyOnceRule(Messages messages, Findings findings) {
+        this.messages = messages;
+        this.findings = findings;
+    }
+
+    @Override
+    public String promise() {
+        return "P5 QoS 2 exactly once, QoS 0 at most once";
+    }
+
+    @Override
+    public void see(Event event) {
+        switch (event) {
+            case Event.Asked asked -> {
+                if (asked.durable()) {
+                    durable.add(asked.connection());
+                }
+            }
+            case Event.Accepted accepted -> {
+                // The session is another one: what both sides knew is gone.
+                if (!accepted.sessionPresent() || !durable.contains(accepted.connection())) {
+                    got.remove(accepted.client());
+                }
+            }
+            case Event.Delivered delivered -> delivered(delivered);
+            default -> {}
+        }
+    }
+
+    private void delivered(Event.Delivered delivered) {
+        Message message = messages.get(delivered.message());
+        if (message == null || delivered.stored()) {
+            return;
+        }
+        boolean counts = message.qos == 0 || (message.qos == 2 && delivered.qos() == 2);
+        if (!counts) {
+            return;
+        }
+        checked++;
+        BitSet have = got.computeIfAbsent(delivered.client(), _ -> new BitSet());
+        if (have.get(message.number)) {
+            findings.add(
+                    delivered.client() + " got twice " + message,
+                    Set.of(delivered.client(), message.publisher),
+                    Set.of(message.number),
+                    message.sentNanos,
+                    delivered.nanos());
+        }
+        have.set(message.number);
+    }
+
+    @Override
+    public void end() {
+        // All was said as it came.
+    }
+
+    @Override
+    public long checked() {
+        return checked;
+    }
+}

@@ -1,0 +1,113 @@
+package io.carillon.check.judge;
+
+import io.carillon.check.history.Event;
+import io.carillon.check.judge.Messages.Message;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Messages of one publisher to one topic at one QoS come in order; repetitions may come again. */
+final class OrderRule implements Rule {
+    private final Messages messages;
+    private final Findings findings;
+    private final Set<Integer> durable = new HashSet<>();
+    private final Set<String> sharing = new HashSet<>();
+    private final Map<String, Received> taken = new HashMap<>();
+
+    /** Since when clients surely have what they subscribed to last; never while it is under way. */
+    private final Map<String, Long> subscribed = new HashMap<>();
+
+    private long checked;
+
+    /** What a session got, and the last of each stream. */
+    private record Received(BitSet all, Map<String, Integer> last) {}
+
+    OrderRule(Messages messages, Findings findings) {
+        this.messages = messages;
+        this.findings = findings;
+    }
+
+    @Override
+    public String promise() {
+        return "P4 order by publisher, topic and QoS";
+    }
+
+    @Override
+    public void see(Event event) {
+        switch (event) {
+            case Event.Asked asked -> {
+                if (asked.durable()) {
+                    durable.add(asked.connection());
+                }
+            }
+            case Event.Accepted accepted -> {
+                if (!accepted.sessionPresent() || !durable.contains(accepted.connection())) {
+                    taken.remove(accepted.client());
+                }
+            }
+            case Event.SubscribeSent sent -> {
+                if (Filters.isShared(sent.filter())) {
+                    // What one member could not take comes to another one later.
+                    sharing.add(sent.client());
+                }
+                subscribed.put(sent.client(), Long.MAX_VALUE);
+            }
+            case Event.Subscribed granted -> subscribed.put(granted.client(), granted.nanos());
+            case Event.Delivered delivered -> {
+                Message message = messages.get(delivered.message());
+                if (message != null
+                        && !delivered.stored()
+                        && !sharing.contains(delivered.client())
+                        && !isOfBefore(delivered, message)) {
+                    delivered(delivered, message);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    /**
+     * True if its publisher sent it again, and the first time was before the client had subscribed,
+     * which has only the repetition: it may be behind what was sent in between.
+     */
+    private boolean isOfBefore(Event.Delivered delivered, Message message) {
+        return message.qos == 1
+                && message.sends > 1
+                && message.sentNanos < subscribed.getOrDefault(delivered.client(), 0L);
+    }
+
+    private void delivered(Event.Delivered delivered, Message message) {
+        Received of =
+                taken.computeIfAbsent(
+                        delivered.client(), _ -> new Received(new BitSet(), new HashMap<>()));
+        if (of.all().get(message.number)) {
+            return;
+        }
+        checked++;
+        of.all().set(message.number);
+        int last = of.last().getOrDefault(message.stream, -1);
+        if (last > message.number) {
+            findings.add(
+                    "%s got %s after message %d".formatted(delivered.client(), message, last),
+                    Set.of(delivered.client(), message.publisher),
+                    Set.of(message.number, last),
+                    message.sentNanos,
+                    delivered.nanos());
+        } else {
+            of.last().put(message.stream, message.number);
+        }
+    }
+
+    @Override
+    public void end() {
+        // All was said as it came.
+    }
+
+    @Override
+    public long checked() {
+        return checked;
+    }
+}

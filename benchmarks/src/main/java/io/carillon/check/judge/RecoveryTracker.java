@@ -1,0 +1,132 @@
+package io.carillon.check.judge;
+
+import io.carillon.check.history.Event;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * How long each fault is felt: until every publisher that wants to be there has something
+ * acknowledged that it sent since. Told as soon as it is known, so that a run can be watched, too.
+ * One thread.
+ */
+public final class RecoveryTracker {
+    private final Consumer<Recovery> told;
+
+    /** Those that were acknowledged something, but for those that are away because they want to. */
+    private final Set<String> publishers = new HashSet<>();
+
+    /** They publish so seldom that it is seconds until one has something acknowledged. */
+    private final Set<String> clientsWithWill = new HashSet<>();
+
+    /** When messages without an acknowledgement were sent first. */
+    private final Map<Integer, Long> sentNanos = new HashMap<>();
+
+    /** Those that not everybody has recovered from; several if they came together. */
+    private final List<Felt> felt = new ArrayList<>();
+
+    private long nowNanos;
+
+    private static final class Felt {
+        final Event.FaultBegan began;
+        final Set<String> waiting;
+        boolean over;
+
+        Felt(Event.FaultBegan began, Set<String> publishers) {
+            this.began = began;
+            this.waiting = new HashSet<>(publishers);
+        }
+
+        Recovery until(long nowNanos, boolean recovered) {
+            return new Recovery(
+                    began.fault(), began.kind(), began.what(), recovered, nowNanos - began.nanos());
+        }
+    }
+
+    /** Hears of each fault once. */
+    public RecoveryTracker(Consumer<Recovery> told) {
+        this.told = told;
+    }
+
+    public void see(Event event) {
+        nowNanos = event.nanos();
+        switch (event) {
+            case Event.FaultBegan began -> {
+                missed(false);
+                felt.add(new Felt(began, publishers));
+            }
+            case Event.FaultEnded ended ->
+                    felt.stream()
+                            .filter(each -> each.began.fault() == ended.fault())
+                            .forEach(each -> each.over = true);
+            case Event.PhaseBegan began -> end();
+            case Event.Sent sent -> {
+                if (sent.qos() > 0) {
+                    sentNanos.putIfAbsent(sent.message(), sent.nanos());
+                }
+            }
+            case Event.Asked asked -> {
+                if (asked.will()) {
+                    clientsWithWill.add(asked.client());
+                }
+            }
+            case Event.Acknowledged acknowledged -> {
+                if (!clientsWithWill.contains(acknowledged.client())) {
+                    publishers.add(acknowledged.client());
+                }
+                Long nanos = sentNanos.remove(acknowledged.message());
+                if (nanos != null) {
+                    waitsNoMore(acknowledged, nanos);
+                }
+            }
+            case Event.Refused refused -> sentNanos.remove(refused.message());
+            case Event.Ended ended -> {
+                switch (ended.how()) {
+                    case DROPPED, GOODBYE, GOODBYE_UNHEARD -> {
+                        publishers.remove(ended.client());
+                        waitsNoMore(ended, Long.MAX_VALUE);
+                    }
+                    case CLOSED, SILENT, LEFT_OPEN -> {}
+                }
+            }
+            default -> {}
+        }
+    }
+
+    /** No more is to come. */
+    public void end() {
+        missed(true);
+    }
+
+    /** A client does not wait for the end of faults that began before that. */
+    private void waitsNoMore(Event.OfClient event, long beforeNanos) {
+        felt.removeIf(
+                each -> {
+                    boolean last =
+                            each.began.nanos() < beforeNanos
+                                    && each.waiting.remove(event.client())
+                                    && each.waiting.isEmpty();
+                    if (last) {
+                        told.accept(each.until(nowNanos, true));
+                    }
+                    return last;
+                });
+    }
+
+    /** Something else begins before all have recovered from those that are over, or from any. */
+    private void missed(boolean any) {
+        felt.removeIf(
+                each -> {
+                    boolean missed = any || each.over;
+                    if (missed) {
+                        told.accept(each.until(nowNanos, false));
+                    }
+                    return missed;
+                });
+    }
+}

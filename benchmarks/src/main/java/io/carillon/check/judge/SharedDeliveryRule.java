@@ -1,0 +1,150 @@
+package io.carillon.check.judge;
+
+import io.carillon.check.history.Event;
+import io.carillon.check.judge.Messages.Message;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** What was acknowledged comes to one member of a group of durable sessions. */
+final class SharedDeliveryRule implements Rule {
+    private final Messages messages;
+    private final Filters filters;
+    private final FaultIntervals faultIntervals;
+    private final Findings findings;
+    private final Set<Integer> durable = new HashSet<>();
+    private final Map<String, Group> groups = new HashMap<>();
+    private final Map<String, Group> groupOf = new HashMap<>();
+
+    /** Of connections that members had. */
+    private final Map<Integer, Long> endedNanos = new HashMap<>();
+
+    private long checked;
+
+    /** The members that have asked, those that were granted, and what came. */
+    private static final class Group {
+        final String filter;
+        final Set<String> members = new HashSet<>();
+        final Map<String, Integer> granted = new HashMap<>();
+        final BitSet got = new BitSet();
+        final Map<Integer, Event.Delivered> first = new HashMap<>();
+        final Map<Integer, Event.Delivered> second = new HashMap<>();
+
+        /** When the last member was granted it. */
+        long sinceNanos;
+
+        Group(String filter) {
+            this.filter = filter;
+        }
+    }
+
+    /** Has seen nothing. */
+    SharedDeliveryRule(
+            Messages messages, Filters filters, FaultIntervals faultIntervals, Findings findings) {
+        this.messages = messages;
+        this.filters = filters;
+        this.faultIntervals = faultIntervals;
+        this.findings = findings;
+    }
+
+    @Override
+    public String promise() {
+        return "P1 shared messages reach one member";
+    }
+
+    @Override
+    public void see(Event event) {
+        switch (event) {
+            case Event.Asked asked -> {
+                if (asked.durable()) {
+                    durable.add(asked.connection());
+                }
+            }
+            case Event.SubscribeSent sent -> {
+                if (Filters.isShared(sent.filter()) && durable.contains(sent.connection())) {
+                    Group group = groups.computeIfAbsent(sent.filter(), Group::new);
+                    group.members.add(sent.client());
+                    groupOf.put(sent.client(), group);
+                }
+            }
+            case Event.Subscribed subscribed -> {
+                Group group = groups.get(subscribed.filter());
+                if (group != null
+                        && group.granted.put(subscribed.client(), subscribed.qos()) == null) {
+                    group.sinceNanos = subscribed.nanos();
+                }
+            }
+            case Event.Delivered delivered -> {
+                Group group = groupOf.get(delivered.client());
+                if (group != null) {
+                    group.got.set(delivered.message());
+                    Event.Delivered before =
+                            group.first.putIfAbsent(delivered.message(), delivered);
+                    // The same one again is a repetition, and looked at as such elsewhere.
+                    if (before != null && !before.client().equals(delivered.client())) {
+                        group.second.putIfAbsent(delivered.message(), delivered);
+                    }
+                }
+            }
+            case Event.Ended ended -> {
+                if (groupOf.containsKey(ended.client())) {
+                    endedNanos.put(ended.connection(), ended.nanos());
+                }
+            }
+            default -> {}
+        }
+    }
+
+    @Override
+    public void end() {
+        groups.values().forEach(this::group);
+    }
+
+    private void group(Group group) {
+        for (Message message : messages.sentAfter(group.sinceNanos)) {
+            if (!filters.matches(group.filter, message.topic)) {
+                continue;
+            }
+            checked++;
+            if (message.isAcknowledged() && !group.got.get(message.number)) {
+                report(group, message, "nobody got ", message.acknowledgedNanos);
+            }
+            Event.Delivered second = group.second.get(message.number);
+            Event.Delivered first = group.first.get(message.number);
+            if (first != null && second != null) {
+                two(group, message, first, second);
+            }
+        }
+    }
+
+    /** QoS 2 never comes twice; another QoS not without a reason. */
+    private void two(Group group, Message message, Event.Delivered first, Event.Delivered second) {
+        boolean once = message.qos == 2 && first.qos() == 2 && second.qos() == 2;
+        boolean interrupted =
+                endedNanos.getOrDefault(first.connection(), Long.MAX_VALUE) <= second.nanos();
+        boolean isOdd =
+                message.sends == 1
+                        && !interrupted
+                        && faultIntervals.between(message.sentNanos, second.nanos());
+        if (once || isOdd) {
+            report(group, message, "two got ", second.nanos());
+        }
+    }
+
+    private void report(Group group, Message message, String what, long toNanos) {
+        findings.add(
+                what + message + " in " + group.filter,
+                group.members,
+                Set.of(message.number),
+                message.sentNanos,
+                toNanos);
+    }
+
+    @Override
+    public long checked() {
+        return checked;
+    }
+}

@@ -1,0 +1,64 @@
+package io.carillon.check.load;
+
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
+
+import java.util.List;
+
+/**
+ * What one client is.
+ *
+ * @param durable whether its session outlives its connections
+ * @param wantedSubscriptions its subscriptions; no two of them match the same topic
+ * @param topics what it publishes to, in turn; empty if it does not
+ * @param retain whether its messages are to be retained
+ * @param perSecond how many messages
+ * @param will whether each of its connections has one
+ */
+public record ClientPlan(
+        String id,
+        MqttVersion version,
+        boolean durable,
+        List<WantedSubscription> wantedSubscriptions,
+        List<String> topics,
+        boolean retain,
+        double perSecond,
+        boolean will,
+        Behaviour behaviour) {
+
+    /** A filter and the QoS that is asked for. */
+    public record WantedSubscription(String filter, QoS qos) {}
+
+    /**
+     * How often it does what, times a minute.
+     *
+     * @param moves connects elsewhere under its client id, while the last connection is open
+     * @param goodbyes says DISCONNECT and comes back later
+     * @param drops closes without a word and comes back later
+     * @param changes takes a subscription back, or makes it anew
+     * @param stalls stops to read for a while
+     * @param sleeps whether it is away as long as others publish: its session gets all of it
+     */
+    public record Behaviour(
+            double moves,
+            double goodbyes,
+            double drops,
+            double changes,
+            double stalls,
+            boolean sleeps) {
+        /** Stays where it is as long as it can. */
+        public static final Behaviour CALM = new Behaviour(0, 0, 0, 0, 0, false);
+
+        /** Comes once to subscribe, and for what has come since when all is over. */
+        public static final Behaviour ASLEEP = new Behaviour(0, 0, 0, 0, 0, true);
+    }
+
+    public ClientPlan {
+        wantedSubscriptions = List.copyOf(wantedSubscriptions);
+        topics = List.copyOf(topics);
+    }
+
+    boolean publishes() {
+        return !topics.isEmpty();
+    }
+}

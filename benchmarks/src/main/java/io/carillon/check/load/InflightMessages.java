@@ -1,0 +1,92 @@
+package io.carillon.check.load;
+
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.ReasonCode;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A session as the standard has the client keep it: what it has sent and is not done with, and
+ * which QoS 2 messages it has taken and not released. Never more than 65,535 of each.
+ */
+final class InflightMessages {
+    /** Packet identifiers above are for SUBSCRIBE and UNSUBSCRIBE. */
+    static final int MESSAGE_ID_MAX = 60_000;
+
+    private final Map<Integer, Outgoing> sending = new LinkedHashMap<>();
+    private final Set<Integer> taken = new HashSet<>();
+    private int lastId;
+
+    /**
+     * A message that is not done with.
+     *
+     * @param received whether PUBREC has come, so that only PUBREL may follow
+     */
+    record Outgoing(int message, Publish packet, boolean received) {
+        Packet again() {
+            return received
+                    ? new Pubrel(packet.packetId(), ReasonCode.SUCCESS)
+                    : packet.withDup(true);
+        }
+    }
+
+    /** A packet identifier that is free. */
+    int nextId() {
+        do {
+            lastId = lastId % MESSAGE_ID_MAX + 1;
+        } while (sending.containsKey(lastId));
+        return lastId;
+    }
+
+    void sent(int message, Publish packet) {
+        sending.put(packet.packetId(), new Outgoing(message, packet, false));
+    }
+
+    @Nullable Outgoing get(int packetId) {
+        return sending.get(packetId);
+    }
+
+    /** PUBREC has come for the first time. */
+    void received(Outgoing outgoing) {
+        sending.replace(
+                outgoing.packet().packetId(),
+                new Outgoing(outgoing.message(), outgoing.packet(), true));
+    }
+
+    void done(int packetId) {
+        sending.remove(packetId);
+    }
+
+    /** What is to be sent again on a new connection, in the order of before. */
+    List<Outgoing> open() {
+        return new ArrayList<>(sending.values());
+    }
+
+    int size() {
+        return sending.size();
+    }
+
+    /** True if the application is to have a QoS 2 message of that identifier. */
+    boolean take(int packetId) {
+        return taken.add(packetId);
+    }
+
+    void release(int packetId) {
+        taken.remove(packetId);
+    }
+
+    /** The session is another one. */
+    void clear() {
+        sending.clear();
+        taken.clear();
+    }
+}

@@ -1,0 +1,147 @@
+package io.carillon.check.load;
+
+import io.carillon.check.history.Event;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * What all clients of a run share: one event loop, which all of them live on, the brokers, the
+ * numbers, and the history. Counters may be read by any thread, the rest belongs to the loop.
+ */
+public final class LoadContext implements AutoCloseable {
+    private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
+
+    private final String run;
+    private final Brokers brokers;
+    private final Consumer<Event> history;
+    private final long expiryMillis;
+    private final long beganNanos = System.nanoTime();
+    private final MultiThreadIoEventLoopGroup group =
+            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final EventLoop loop = group.next();
+    private int lastMessage = -1;
+    private int lastConnection;
+    private boolean publishing;
+    private boolean churning;
+    private final AtomicLong acknowledged = new AtomicLong();
+    private final AtomicLong delivered = new AtomicLong();
+
+    /**
+     * A stage nobody is on.
+     *
+     * @param run what tells its topics, client ids and payloads from those of other runs
+     * @param expiryMillis after which a message with an expiry is no longer wanted, which is longer
+     *     than the run; 0 if none has one
+     */
+    public LoadContext(String run, Brokers brokers, Consumer<Event> history, long expiryMillis) {
+        this.run = run;
+        this.brokers = brokers;
+        this.history = history;
+        this.expiryMillis = expiryMillis;
+    }
+
+    String run() {
+        return run;
+    }
+
+    Brokers brokers() {
+        return brokers;
+    }
+
+    EventLoop loop() {
+        return loop;
+    }
+
+    /** Since the run began. Any thread. */
+    public long nanos() {
+        return System.nanoTime() - beganNanos;
+    }
+
+    /** Any thread. */
+    public void record(Event event) {
+        if (loop.inEventLoop()) {
+            history.accept(event);
+        } else {
+            loop.execute(() -> history.accept(event));
+        }
+    }
+
+    /** When a message that is sent now expires. */
+    long expiresAtMillis() {
+        return expiryMillis == 0 ? Message.NEVER : System.currentTimeMillis() + expiryMillis;
+    }
+
+    int nextMessage() {
+        return ++lastMessage;
+    }
+
+    void countAcknowledged() {
+        acknowledged.incrementAndGet();
+    }
+
+    void countDelivered() {
+        delivered.incrementAndGet();
+    }
+
+    public long acknowledged() {
+        return acknowledged.get();
+    }
+
+    public long delivered() {
+        return delivered.get();
+    }
+
+    /** True while clients are to publish. */
+    boolean publishing() {
+        return publishing;
+    }
+
+    /** True while clients follow their habits. */
+    boolean churning() {
+        return churning;
+    }
+
+    void mood(boolean toPublish, boolean toMove) {
+        publishing = toPublish;
+        churning = toMove;
+    }
+
+    void in(long millis, Runnable task) {
+        loop.schedule(task, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Begins to connect; the owner hears how it goes. */
+    BrokerConnection open(BrokerConnection.Listener owner, int node, MqttVersion version) {
+        BrokerConnection connection = new BrokerConnection(owner, ++lastConnection, node, version);
+        new Bootstrap()
+                .group(loop)
+                .channel(NioSocketChannel.class)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                .handler(connection)
+                .connect(brokers.address(node))
+                .addListener(
+                        done -> {
+                            if (!done.isSuccess()) {
+                                owner.closed(connection);
+                            }
+                        });
+        return connection;
+    }
+
+    /** Drops all connections, and ends the loop once all is recorded. */
+    @Override
+    public void close() {
+        group.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
+    }
+}

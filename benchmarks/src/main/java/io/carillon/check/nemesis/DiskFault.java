@@ -1,0 +1,22 @@
+package io.carillon.check.nemesis;
+
+/** What can be wrong with a disk. */
+public enum DiskFault {
+    HANGS("hangs"),
+    /** It hangs most of the time, in short pieces. */
+    SLOW("is slow"),
+    /** The node is ended and started again once there is room, as its operator would. */
+    FULL("is full"),
+    /** Writes and syncs fail; the node is ended and started again on the disk as it was. */
+    FAILS("fails");
+
+    private final String meaning;
+
+    DiskFault(String meaning) {
+        this.meaning = meaning;
+    }
+
+    String meaning() {
+        return meaning;
+    }
+}

@@ -1,0 +1,63 @@
+package io.carillon.check.nemesis;
+
+import io.carillon.check.history.Event;
+import io.carillon.compare.CompareException;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Faults that another program inflicts and tells of, a line each: {@code begin NUMBER KIND WHAT}
+ * when it begins, {@code end NUMBER} when all is well again.
+ */
+public final class ExternalFaults {
+    private static final Pattern BEGIN = Pattern.compile("begin (\\d{1,9}) (\\S+) (.+)");
+    private static final Pattern END = Pattern.compile("end (\\d{1,9})");
+
+    private final LongSupplier nanos;
+    private final Consumer<Event> history;
+    private final Set<Integer> open = new HashSet<>();
+
+    /**
+     * Has heard nothing yet.
+     *
+     * @param nanos since the run began
+     */
+    public ExternalFaults(LongSupplier nanos, Consumer<Event> history) {
+        this.nanos = nanos;
+        this.history = history;
+    }
+
+    /**
+     * Goes on until there are no more lines.
+     *
+     * @throws CompareException if a line says nothing that is known
+     */
+    public void follow(BufferedReader lines) throws CompareException, IOException {
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            Matcher begin = BEGIN.matcher(line);
+            Matcher end = END.matcher(line);
+            if (begin.matches() && open.add(Integer.valueOf(begin.group(1)))) {
+                int fault = Integer.parseInt(begin.group(1));
+                history.accept(
+                        new Event.FaultBegan(
+                                nanos.getAsLong(), fault, begin.group(2), begin.group(3)));
+            } else if (end.matches() && open.remove(Integer.valueOf(end.group(1)))) {
+                history.accept(
+                        new Event.FaultEnded(nanos.getAsLong(), Integer.parseInt(end.group(1))));
+            } else {
+                throw new CompareException(
+                        "a line of --faults-from is 'begin NUMBER KIND WHAT' with a new number, or"
+                                + " 'end NUMBER' with one that has begun, not '"
+                                + line
+                                + "'");
+            }
+        }
+    }
+}

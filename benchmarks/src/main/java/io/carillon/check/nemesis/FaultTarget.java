@@ -1,0 +1,89 @@
+package io.carillon.check.nemesis;
+
+import io.carillon.check.nemesis.Fault.Link;
+import io.carillon.compare.CompareException;
+
+import java.util.List;
+
+/**
+ * The brokers as who disturbs them has them; nodes are numbered from 0. What is done to one node is
+ * done by one thread, but for {@link #awaitReady} and {@link #setClock}.
+ */
+public interface FaultTarget {
+    void kill(int node) throws CompareException, InterruptedException;
+
+    void pause(int node) throws CompareException, InterruptedException;
+
+    void resume(int node) throws CompareException, InterruptedException;
+
+    /** Ends it as its operator would, and waits for that. */
+    void terminate(int node) throws CompareException, InterruptedException;
+
+    void launch(int node) throws CompareException, InterruptedException;
+
+    /** Waits until it says that it is ready. */
+    void awaitReady(int node) throws CompareException, InterruptedException;
+
+    /** Loses packets on those links and on no others. */
+    void cut(List<Link> links) throws CompareException, InterruptedException;
+
+    /** Whether its disk answers. */
+    void hang(int node, boolean hangs) throws CompareException, InterruptedException;
+
+    /** Leaves no room on its disk, until it is mended. */
+    void fill(int node) throws CompareException, InterruptedException;
+
+    /** Lets all writes to its disk fail, until it is mended. */
+    void failDisk(int node) throws CompareException;
+
+    /** Makes the disk of a node that was killed a good one, with what was on it. */
+    void mendDisk(int node) throws CompareException, InterruptedException;
+
+    /** Takes from the disk of a node that was killed what was not synced. */
+    void loseUnsynced(int node) throws CompareException, InterruptedException;
+
+    /** Its wall clock is ahead of the right time by so much, or behind if that is negative. */
+    default void setClock(int node, long aheadMillis) throws CompareException {
+        throw new CompareException("these brokers have no clocks of their own");
+    }
+
+    /** Copies what a node that stands still has stored, in place of an earlier copy. */
+    default void copyData(int node) throws CompareException, InterruptedException {
+        throw new CompareException("it is not known where these brokers store");
+    }
+
+    /** Gives a node that does not run the copy, and nothing of what it has stored since. */
+    default void restoreData(int node) throws CompareException, InterruptedException {
+        throw new CompareException("it is not known where these brokers store");
+    }
+
+    /**
+     * From its next launch on a node has these settings beside its own, which they replace, and
+     * none that it was given so before.
+     *
+     * @param settings each {@code key=value}
+     */
+    default void configure(int node, List<String> settings) throws CompareException {
+        throw new CompareException("these brokers have no settings that are known");
+    }
+
+    /** From its next launch on the node, which does not run, is the other program. */
+    default void exchangeProgram(int node) throws CompareException {
+        throw new CompareException("there is no other program for these brokers");
+    }
+
+    /** The one node, which does not run, goes on with its data as one of so many; all get ready. */
+    default void grow(int nodes) throws CompareException, InterruptedException {
+        throw new CompareException("no broker can be added to these");
+    }
+
+    /** One more node joins on an empty disk and gets ready; clients go there, too. */
+    default void join(int node) throws CompareException, InterruptedException {
+        throw new CompareException("no broker can be added to these");
+    }
+
+    /** It leaves for good, as its operator would have it leave, and the others count it no more. */
+    default void leave(int node) throws CompareException, InterruptedException {
+        throw new CompareException("no broker can leave these");
+    }
+}

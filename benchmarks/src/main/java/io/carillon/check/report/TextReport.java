@@ -1,0 +1,82 @@
+package io.carillon.check.report;
+
+import io.carillon.check.judge.Recovery;
+import io.carillon.check.judge.Verdict;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.LongStream;
+
+/** The verdict as people read it. */
+public final class TextReport {
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final int EVIDENCE_SHOWN = 2;
+
+    private TextReport() {}
+
+    public static String of(Verdict verdict) {
+        StringBuilder text = new StringBuilder();
+        for (Verdict.Decision decision : verdict.decisions()) {
+            text.append(
+                    String.format(
+                            Locale.ROOT,
+                            "%-60s %,12d checked  %s%n",
+                            decision.promise(),
+                            decision.checked(),
+                            result(decision)));
+        }
+        for (Verdict.Decision decision : verdict.decisions()) {
+            decision.first().stream()
+                    .limit(EVIDENCE_SHOWN)
+                    .forEach(
+                            evidence -> {
+                                text.append("\n! ").append(evidence.violation().what());
+                                evidence.events()
+                                        .forEach(line -> text.append("\n    ").append(line));
+                                text.append('\n');
+                            });
+        }
+        return text.append(recoveries(verdict.recoveries())).toString();
+    }
+
+    private static String result(Verdict.Decision decision) {
+        if (decision.violations() > 0) {
+            return "BROKEN " + decision.violations() + " times";
+        }
+        return decision.checked() == 0 ? "not tried" : "kept";
+    }
+
+    private static String recoveries(List<Recovery> all) {
+        if (all.isEmpty()) {
+            return "";
+        }
+        long[] nanos =
+                all.stream()
+                        .filter(Recovery::recovered)
+                        .mapToLong(Recovery::nanos)
+                        .sorted()
+                        .toArray();
+        StringBuilder text = new StringBuilder("\nUntil all publishers were acknowledged again:\n");
+        for (Recovery each : all) {
+            text.append(
+                    String.format(
+                            Locale.ROOT,
+                            "%4d  %s%6.2f s  %-12s %s%n",
+                            each.fault(),
+                            each.recovered() ? "           " : "not within ",
+                            each.nanos() / NANOS_PER_SECOND,
+                            each.kind(),
+                            each.what()));
+        }
+        if (nanos.length > 0) {
+            text.append(
+                    String.format(
+                            Locale.ROOT,
+                            "half of %d within %.2f s, longest %.2f s%n",
+                            nanos.length,
+                            nanos[(nanos.length - 1) / 2] / NANOS_PER_SECOND,
+                            LongStream.of(nanos).max().orElse(0) / NANOS_PER_SECOND));
+        }
+        return text.toString();
+    }
+}
