@@ -9,14 +9,14 @@ record Arguments(Subcommand command, ParseResult parsed) {
 
     /** The values of a repeated option are joined by commas. A switch has the empty value. */
     String value(Option option) {
-        if (option.isSwitch() || !given(option)) {
+        if (option.isSwitch() || !isGiven(option)) {
             return command.defaultValue(option);
         }
         List<String> values = parsed.matchedOption(option.flag()).originalStringValues();
         return String.join(",", values);
     }
 
-    boolean given(Option option) {
+    boolean isGiven(Option option) {
         return parsed.hasMatchedOption(option.flag());
     }
 }

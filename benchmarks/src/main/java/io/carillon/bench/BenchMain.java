@@ -37,7 +37,7 @@ public final class BenchMain implements Callable<Integer> {
     private BenchMain(Subcommand command) {
         this.command = command;
         spec.usageMessage()
-                .description(command.meaning())
+                .description(command.description())
                 .abbreviateSynopsis(true)
                 .sortOptions(false);
         for (Option option : command.options()) {
@@ -53,14 +53,15 @@ public final class BenchMain implements Callable<Integer> {
         // The JDK's own logger prints what is worth knowing, on standard error.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         CountDownLatch reported = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> endEarly(reported), "signal"));
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> interruptAndAwaitReport(reported), "signal"));
         int status = run(List.of(words));
         reported.countDown();
         System.exit(status);
     }
 
     /** A run that the user ends still reports what it has measured. */
-    private static void endEarly(CountDownLatch reported) {
+    private static void interruptAndAwaitReport(CountDownLatch reported) {
         INTERRUPTION.interrupt();
         try {
             boolean inTime = reported.await(REPORT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -87,7 +88,7 @@ public final class BenchMain implements Callable<Integer> {
                                 + " or closed connections; with 2 where the command line or a"
                                 + " connection was wrong.");
         for (Subcommand command : Subcommand.values()) {
-            program.addSubcommand(command.word(), new BenchMain(command).spec);
+            program.addSubcommand(command.commandName(), new BenchMain(command).spec);
         }
         return CommandLines.create(program);
     }

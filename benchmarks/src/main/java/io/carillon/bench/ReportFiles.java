@@ -5,6 +5,7 @@ import io.carillon.bench.report.Machine;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.RunPicture;
 import io.carillon.config.Version;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,12 +41,12 @@ final class ReportFiles {
         Machine machine = Machine.here();
         Map<String, Object> settings = settings();
         Map<String, Object> about = new LinkedHashMap<>();
-        about.put("command", arguments.command().word());
+        about.put("command", arguments.command().commandName());
         about.put("version", Version.TEXT);
         about.put("began", began);
         about.put("settings", settings);
         about.put("machine", machine.json());
-        report.about(about);
+        report.addMetadata(about);
         String json = arguments.value(Option.JSON);
         if (!json.isEmpty()) {
             Files.writeString(Path.of(json), report.json());
@@ -74,14 +75,14 @@ final class ReportFiles {
 
     private String title() {
         StringBuilder title = new StringBuilder("carillon-bench ");
-        title.append(arguments.command().word());
+        title.append(arguments.command().commandName());
         for (Option option : arguments.command().options()) {
             boolean aboutLoad =
                     switch (option) {
                         case ADDRESS, BROKER_PID, USER, PASSWORD, JSON, PICTURE -> false;
                         default -> true;
                     };
-            if (aboutLoad && arguments.given(option)) {
+            if (aboutLoad && arguments.isGiven(option)) {
                 title.append(' ').append(option.flag());
                 title.append(option.isSwitch() ? "" : " " + arguments.value(option));
             }

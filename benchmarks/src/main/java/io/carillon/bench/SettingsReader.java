@@ -33,13 +33,13 @@ final class SettingsReader {
     }
 
     private Settings settings() throws UsageException {
-        if (arguments.given(Option.COUNT)
-                && (arguments.given(Option.SECONDS) || arguments.given(Option.WARMUP))) {
+        if (arguments.isGiven(Option.COUNT)
+                && (arguments.isGiven(Option.SECONDS) || arguments.isGiven(Option.WARMUP))) {
             throw new UsageException("--count goes without --seconds and --warmup");
         }
         return new Settings(
                 addresses(),
-                arguments.given(Option.APART),
+                arguments.isGiven(Option.APART),
                 protocol(),
                 number(Option.QOS, arguments.command().countsOnly() ? 1 : 0, 2),
                 number(Option.PAYLOAD, Settings.PAYLOAD_MIN_BYTES, 64 << 20),

@@ -41,11 +41,11 @@ enum Subcommand {
     }
 
     /** As the user writes it, for example {@code fan-out}. */
-    String word() {
+    String commandName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    String meaning() {
+    String description() {
         return meaning;
     }
 
@@ -68,7 +68,7 @@ enum Subcommand {
 
     /** What it knows, in the order of the help. */
     List<Option> options() {
-        return Arrays.stream(Option.values()).filter(this::knows).toList();
+        return Arrays.stream(Option.values()).filter(this::hasOption).toList();
     }
 
     /** The value of an option that was left out. */
@@ -104,7 +104,7 @@ enum Subcommand {
         return this == OFFLINE || this == RETAINED;
     }
 
-    private boolean knows(Option option) {
+    private boolean hasOption(Option option) {
         return switch (option) {
             case ADDRESS, MQTT, SOURCES, KEEP_ALIVE, THREADS, BROKER_PID, USER, PASSWORD, JSON ->
                     true;
@@ -122,15 +122,15 @@ enum Subcommand {
                     CONNECTING ->
                     true;
             case KEEP -> this == CONNECT;
-            case APART -> this == OFFLINE || online();
-            case QOS -> messages() && this != MIXED;
-            case PAYLOAD -> messages();
-            case WINDOW -> messages() && this != SINGLE;
-            case RATE -> online() && this != SINGLE;
+            case APART -> this == OFFLINE || isOnline();
+            case QOS -> publishes() && this != MIXED;
+            case PAYLOAD -> publishes();
+            case WINDOW -> publishes() && this != SINGLE;
+            case RATE -> isOnline() && this != SINGLE;
             case SECONDS -> !countsOnly();
-            case COUNT -> messages();
-            case WARMUP -> this == CONNECT || online();
-            case PAIRS -> this == OFFLINE || online() && !PUBLISHER_GROUPS.contains(this);
+            case COUNT -> publishes();
+            case WARMUP -> this == CONNECT || isOnline();
+            case PAIRS -> this == OFFLINE || isOnline() && !PUBLISHER_GROUPS.contains(this);
             case PUBLISHERS -> this == MIXED || this == RETAINED || PUBLISHER_GROUPS.contains(this);
             case SUBSCRIBERS ->
                     this == FAN_OUT || this == FAN_IN || this == MIXED || this == RETAINED;
@@ -142,12 +142,12 @@ enum Subcommand {
     }
 
     /** True if messages are published. */
-    private boolean messages() {
+    private boolean publishes() {
         return this != IDLE && this != CONNECT;
     }
 
     /** True if publishers and subscribers are connected all the time. */
-    private boolean online() {
+    private boolean isOnline() {
         return ONLINE.contains(this);
     }
 }

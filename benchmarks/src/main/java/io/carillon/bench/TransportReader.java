@@ -2,9 +2,11 @@ package io.carillon.bench;
 
 import io.carillon.bench.transport.TlsSettings;
 import io.carillon.bench.transport.TransportSettings;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the options of TLS and WebSocket. */
 final class TransportReader {
@@ -25,26 +27,26 @@ final class TransportReader {
     }
 
     private static @Nullable TlsSettings tls(Arguments arguments) throws UsageException {
-        if (!arguments.given(Option.TLS)) {
+        if (!arguments.isGiven(Option.TLS)) {
             for (Option option : OF_TLS) {
-                require(!arguments.given(option), option.flag() + " goes with --tls only");
+                require(!arguments.isGiven(option), option.flag() + " goes with --tls only");
             }
             return null;
         }
         require(
-                !(arguments.given(Option.CA) && arguments.given(Option.INSECURE)),
+                !(arguments.isGiven(Option.CA) && arguments.isGiven(Option.INSECURE)),
                 "--ca says whom to trust and --insecure says anyone: only one of them can hold");
         require(
-                arguments.given(Option.CERT) == arguments.given(Option.KEY),
+                arguments.isGiven(Option.CERT) == arguments.isGiven(Option.KEY),
                 "--cert and --key go together");
         return new TlsSettings(
                 version(arguments.value(Option.TLS_VERSION)),
                 List.of(arguments.value(Option.TLS_GROUPS).split(",")),
                 file(arguments, Option.CA),
-                arguments.given(Option.INSECURE),
+                arguments.isGiven(Option.INSECURE),
                 file(arguments, Option.CERT),
                 file(arguments, Option.KEY),
-                arguments.given(Option.RESUME));
+                arguments.isGiven(Option.RESUME));
     }
 
     private static String version(String written) throws UsageException {
@@ -56,12 +58,12 @@ final class TransportReader {
     }
 
     private static @Nullable Path file(Arguments arguments, Option option) {
-        return arguments.given(option) ? Path.of(arguments.value(option)) : null;
+        return arguments.isGiven(option) ? Path.of(arguments.value(option)) : null;
     }
 
     private static @Nullable String webSocketPath(Arguments arguments) throws UsageException {
-        if (!arguments.given(Option.WS)) {
-            require(!arguments.given(Option.WS_PATH), "--ws-path goes with --ws only");
+        if (!arguments.isGiven(Option.WS)) {
+            require(!arguments.isGiven(Option.WS_PATH), "--ws-path goes with --ws only");
             return null;
         }
         String path = arguments.value(Option.WS_PATH);

@@ -69,38 +69,38 @@ final class Check {
     }
 
     Verdict run() throws CompareException, IOException, InterruptedException {
-        try (WorkFolder _ = WorkFolder.take(options.work)) {
+        try (WorkFolder _ = WorkFolder.lock(options.work)) {
             Leftovers.clear();
             // More than there are nodes: somebody may join, and one may become three.
             int hosts = Math.max(options.nodes + 1, Schedule.GROWN);
             if (!options.command.isEmpty()) {
-                given();
+                runOnCommand();
             } else if (!options.brokers.isEmpty()) {
-                load(new Brokers(options.brokers), null);
+                runLoad(new Brokers(options.brokers), null);
             } else if (options.enabled.contains(Requirement.NETWORK)) {
                 try (Lan lan = Lan.of(hosts)) {
-                    nodes(lan.hosts(), lan);
+                    runOnNodes(lan.hosts(), lan);
                 }
             } else {
-                nodes(Nodes.loopback(hosts), null);
+                runOnNodes(Nodes.loopback(hosts), null);
             }
         }
-        say("judges");
+        log("judges");
         return Judge.of(history);
     }
 
-    private void given() throws CompareException, IOException, InterruptedException {
+    private void runOnCommand() throws CompareException, IOException, InterruptedException {
         InetSocketAddress at = options.brokers.getFirst();
         Path log = options.work.resolve("broker.log");
         try (CommandNode broker = new CommandNode(options.command, at, log)) {
-            say("starts " + options.command);
+            log("starts " + options.command);
             broker.launch();
             broker.awaitReady();
-            load(new Brokers(options.brokers), new CommandTarget(broker));
+            runLoad(new Brokers(options.brokers), new CommandTarget(broker));
         }
     }
 
-    private void nodes(List<Host> hosts, @Nullable Lan lan)
+    private void runOnNodes(List<Host> hosts, @Nullable Lan lan)
             throws CompareException, IOException, InterruptedException {
         Path folder = options.work.resolve("nodes");
         // In a network of their own the clients come from another host.
@@ -114,17 +114,17 @@ final class Check {
                         options.enabled.contains(Requirement.CLOCKS),
                         settings);
         try (Nodes nodes = Nodes.of(spec, hosts.subList(0, options.nodes))) {
-            say("starts " + nodes);
+            log("starts " + nodes);
             nodes.start();
             own = nodes;
             Brokers brokers = new Brokers(nodes.all().stream().map(Node::mqtt).toList());
             List<Host> spares = hosts.subList(options.nodes, hosts.size());
             FaultTarget target = new NodesTarget(nodes, lan, spares, brokers, options.otherProgram);
-            load(brokers, target);
+            runLoad(brokers, target);
         }
     }
 
-    private void load(Brokers brokers, @Nullable FaultTarget target)
+    private void runLoad(Brokers brokers, @Nullable FaultTarget target)
             throws CompareException, IOException, InterruptedException {
         List<ClientPlan> plans = ClientPlans.of(run, (double) options.rate, !options.noShared);
         try (HistoryFile file = new HistoryFile(history);
@@ -132,34 +132,34 @@ final class Check {
                         new LoadContext(
                                 run,
                                 brokers,
-                                file.andThen(new Progress(Check::say)),
+                                file.andThen(new Progress(Check::log)),
                                 expiryMillis());
                 ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor()) {
             ResourceUsage usage = own == null ? null : new ResourceUsage(own, context);
             if (usage != null) {
-                usage.before();
+                usage.recordBaseline();
             }
             Load load = new Load(context, plans, options.seed);
-            if (!load.gather(GATHER_MILLIS_MAX)) {
+            if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new CompareException(
                         "not all clients are let in and granted what they ask for: "
                                 + load.waiting());
             }
-            say("%d clients on %d nodes".formatted(plans.size(), options.nodes));
+            log("%d clients on %d nodes".formatted(plans.size(), options.nodes));
             clock.scheduleAtFixedRate(
-                    () -> say(Progress.counts(context)),
+                    () -> log(Progress.counts(context)),
                     PROGRESS_SECONDS,
                     PROGRESS_SECONDS,
                     TimeUnit.SECONDS);
-            load.storm();
-            rage(context, target);
-            say("waits until all is quiet");
+            load.startTraffic();
+            injectFaults(context, target);
+            log("waits until all is quiet");
             long settleMillis = TimeUnit.SECONDS.toMillis(options.settleSeconds);
             if (!load.settle(settleMillis)) {
-                say("it is not quiet; these wait: " + load.waiting());
+                log("it is not quiet; these wait: " + load.waiting());
             }
-            if (!RetainedProbe.all(context, plans, settleMillis)) {
-                say("not all nodes tell their retained messages");
+            if (!RetainedProbe.queryAllNodes(context, plans, settleMillis)) {
+                log("not all nodes tell their retained messages");
             }
             load.end();
             if (usage != null) {
@@ -172,15 +172,15 @@ final class Check {
     private static void drain(
             LoadContext context, List<ClientPlan> plans, ResourceUsage usage, long settleMillis)
             throws InterruptedException {
-        say("ends all sessions");
+        log("ends all sessions");
         try {
-            if (Drain.all(context, plans)) {
-                usage.after(settleMillis);
+            if (Drain.endAllSessions(context, plans)) {
+                usage.awaitDrained(settleMillis);
             } else {
-                say("not all sessions can be ended, so what nodes hold then is not known");
+                log("not all sessions can be ended, so what nodes hold then is not known");
             }
         } catch (CompareException e) {
-            say("what nodes hold is not known: " + e.getMessage());
+            log("what nodes hold is not known: " + e.getMessage());
         }
     }
 
@@ -195,7 +195,7 @@ final class Check {
                 : 0;
     }
 
-    private void rage(LoadContext context, @Nullable FaultTarget target)
+    private void injectFaults(LoadContext context, @Nullable FaultTarget target)
             throws CompareException, IOException, InterruptedException {
         if (!options.faultsFrom.isEmpty()) {
             try (BufferedReader lines = Files.newBufferedReader(Path.of(options.faultsFrom))) {
@@ -209,10 +209,10 @@ final class Check {
                     new Schedule(options.seed, options.faults, options.nodes, options.together);
             Nemesis nemesis = new Nemesis(target, schedule, context::nanos, context::record);
             try {
-                nemesis.rage(until);
+                nemesis.runUntil(until);
             } catch (CompareException e) {
                 String why = String.valueOf(e.getMessage());
-                say(why);
+                log(why);
                 String what = why.lines().findFirst().orElse(why);
                 context.record(new Event.NodeFailed(context.nanos(), what));
             }
@@ -220,7 +220,7 @@ final class Check {
         TimeUnit.NANOSECONDS.sleep(until - context.nanos());
     }
 
-    private static void say(String words) {
+    private static void log(String words) {
         System.err.println("carillon-check: " + words);
     }
 }

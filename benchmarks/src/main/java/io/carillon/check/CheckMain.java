@@ -107,7 +107,7 @@ public final class CheckMain implements Callable<Integer> {
     public Integer call() throws CompareException, IOException, InterruptedException {
         if (list) {
             for (FaultKind kind : FaultKind.values()) {
-                System.out.printf("%-12s %s%n", kind.word(), kind.meaning());
+                System.out.printf("%-12s %s%n", kind.label(), kind.description());
             }
             return KEPT;
         }
@@ -148,7 +148,7 @@ public final class CheckMain implements Callable<Integer> {
     }
 
     private List<String> faults() {
-        return options.faults.stream().map(FaultKind::word).toList();
+        return options.faults.stream().map(FaultKind::label).toList();
     }
 
     private Map<String, Object> settings() {

@@ -207,7 +207,7 @@ final class CheckOptions {
     }
 
     private FaultKind parseFault(String name) throws CompareException {
-        String unknown = "there is no fault '%s'; there are %s".formatted(name, FaultKind.words());
+        String unknown = "there is no fault '%s'; there are %s".formatted(name, FaultKind.labels());
         FaultKind kind = FaultKind.of(name).orElseThrow(() -> new CompareException(unknown));
         String needed = kind == FaultKind.GROW ? "--nodes 1" : "more nodes than " + nodes;
         require(kind.fits(nodes), name + " takes " + needed);

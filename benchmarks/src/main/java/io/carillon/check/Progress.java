@@ -15,7 +15,7 @@ final class Progress implements Consumer<Event> {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Consumer<String> reader;
-    private final RecoveryTracker recovered = new RecoveryTracker(this::tell);
+    private final RecoveryTracker recovered = new RecoveryTracker(this::log);
     private final Map<Integer, Event.FaultBegan> open = new HashMap<>();
     private long nowNanos;
 
@@ -30,21 +30,21 @@ final class Progress implements Consumer<Event> {
         switch (event) {
             case Event.FaultBegan began -> {
                 open.put(began.fault(), began);
-                tell(began.fault(), "begins: " + began.what());
+                log(began.fault(), "begins: " + began.what());
             }
             case Event.FaultEnded ended -> {
                 Event.FaultBegan began = open.remove(ended.fault());
                 if (began != null) {
-                    tell(ended.fault(), "is over after " + seconds(nowNanos - began.nanos()));
+                    log(ended.fault(), "is over after " + seconds(nowNanos - began.nanos()));
                 }
             }
             default -> {}
         }
-        recovered.see(event);
+        recovered.observe(event);
     }
 
-    private void tell(Recovery fault) {
-        tell(
+    private void log(Recovery fault) {
+        log(
                 fault.fault(),
                 (fault.recovered()
                                 ? "was felt by publishers for "
@@ -52,13 +52,13 @@ final class Progress implements Consumer<Event> {
                         + seconds(fault.nanos()));
     }
 
-    private void tell(int fault, String words) {
-        reader.accept(at(nowNanos) + "fault " + fault + " " + words);
+    private void log(int fault, String words) {
+        reader.accept(formatTime(nowNanos) + "fault " + fault + " " + words);
     }
 
     /** What clients have got done, in a line. */
     static String counts(LoadContext context) {
-        return at(context.nanos())
+        return formatTime(context.nanos())
                 + String.format(
                         Locale.ROOT,
                         "%,d acknowledged, %,d delivered",
@@ -66,7 +66,7 @@ final class Progress implements Consumer<Event> {
                         context.delivered());
     }
 
-    private static String at(long nanos) {
+    private static String formatTime(long nanos) {
         return String.format(Locale.ROOT, "%6.1f s: ", nanos / NANOS_PER_SECOND);
     }
 

@@ -27,13 +27,13 @@ final class ResourceUsage {
     }
 
     /** Records what they hold while no client has come. */
-    void before() throws CompareException, InterruptedException {
+    void recordBaseline() throws CompareException, InterruptedException {
         before = all();
         record(before, false);
     }
 
     /** Gives them that time to let go of it all, and records what they hold then. */
-    void after(long millisMax) throws CompareException, InterruptedException {
+    void awaitDrained(long millisMax) throws CompareException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         List<Map<Resource, Long>> now = all();
         while (!isDrained(now) && System.nanoTime() < end) {
@@ -49,7 +49,7 @@ final class ResourceUsage {
             Map<Resource, Long> first = node < before.size() ? before.get(node) : Map.of();
             for (Map.Entry<Resource, Long> each : now.get(node).entrySet()) {
                 Resource measure = each.getKey();
-                long most = first.getOrDefault(measure, 0L) + measure.moreMax();
+                long most = first.getOrDefault(measure, 0L) + measure.growthMax();
                 if (each.getValue() > most) {
                     return false;
                 }
@@ -64,7 +64,7 @@ final class ResourceUsage {
             node.awaitReady();
             Map<Resource, Long> held = new EnumMap<>(Resource.class);
             for (Resource measure : Resource.values()) {
-                if (measure != Resource.HEAP_BYTES || Node.tellsHeap()) {
+                if (measure != Resource.HEAP_BYTES || Node.canReportHeap()) {
                     held.put(measure, amount(node, measure));
                 }
             }

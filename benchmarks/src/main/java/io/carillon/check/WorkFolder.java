@@ -1,6 +1,7 @@
 package io.carillon.check;
 
 import io.carillon.compare.CompareException;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -22,7 +23,7 @@ final class WorkFolder implements AutoCloseable {
      *
      * @throws CompareException if another run has it
      */
-    static WorkFolder take(Path folder) throws CompareException, IOException {
+    static WorkFolder lock(Path folder) throws CompareException, IOException {
         Files.createDirectories(folder);
         FileChannel file =
                 FileChannel.open(

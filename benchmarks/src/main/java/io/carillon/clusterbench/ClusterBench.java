@@ -41,7 +41,7 @@ final class ClusterBench {
         }
         if (parts.contains("moments")) {
             try (Nodes one = Nodes.start(project, 1)) {
-                one("one node", one);
+                measureRoundTrips("one node", one);
             }
         }
         if (parts.contains("routes")) {
@@ -54,7 +54,7 @@ final class ClusterBench {
             }
         }
         if (parts.contains("moments") || parts.contains("failover") || parts.contains("drain")) {
-            three(parts);
+            measureThreeNodes(parts);
         }
     }
 
@@ -89,7 +89,7 @@ final class ClusterBench {
         }
     }
 
-    private void one(String where, Nodes nodes) throws IOException {
+    private void measureRoundTrips(String where, Nodes nodes) throws IOException {
         page.note(
                 "idle memory of a node, %s: %,d MiB"
                         .formatted(
@@ -98,11 +98,11 @@ final class ClusterBench {
         timings.subscribe(nodes, where, quick ? 200 : 1_000);
     }
 
-    private void three(Set<String> parts)
+    private void measureThreeNodes(Set<String> parts)
             throws CompareException, IOException, InterruptedException {
         try (Nodes nodes = Nodes.start(project, 3)) {
             if (parts.contains("moments")) {
-                one("three nodes", nodes);
+                measureRoundTrips("three nodes", nodes);
             }
             if (parts.contains("drain")) {
                 timings.drain(nodes, quick ? 1_000 : 10_000);

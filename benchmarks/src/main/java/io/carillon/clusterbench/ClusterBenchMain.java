@@ -56,7 +56,7 @@ public final class ClusterBenchMain implements Callable<Integer> {
             new ClusterBench(project, page, quick).measure(Set.copyOf(parts));
         } finally {
             // What was measured before a failure counts too.
-            text = page.text(about());
+            text = page.text(describeMachine());
             System.out.print(text);
         }
         if (!results.isEmpty()) {
@@ -65,7 +65,7 @@ public final class ClusterBenchMain implements Callable<Integer> {
         return 0;
     }
 
-    private static String about() {
+    private static String describeMachine() {
         Machine machine = Machine.here();
         return """
 

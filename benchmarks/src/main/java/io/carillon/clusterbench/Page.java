@@ -26,7 +26,7 @@ final class Page {
                         measured.millis(99),
                         measured.millis(100));
         times.row(row);
-        say(row);
+        logProgress(row);
     }
 
     void load(
@@ -47,7 +47,7 @@ final class Page {
                         number("%,.2f", p99Millis, 1),
                         number("%,.0f", bytes, 1.0 / (1 << 20)));
         loads.row(row);
-        say(row);
+        logProgress(row);
     }
 
     /** Adds what does not fit into a table, and every fault. */
@@ -57,7 +57,7 @@ final class Page {
     }
 
     /** Whoever waits sees how it goes. */
-    private static void say(List<String> row) {
+    private static void logProgress(List<String> row) {
         System.err.println(String.join(" | ", row));
     }
 

@@ -33,36 +33,37 @@ final class Comparison {
         for (int round = 1; round <= rounds; round++) {
             for (LoadCase load : loads) {
                 for (String name : pool.names()) {
-                    add(load, started(load, name, round));
+                    add(load, measureManaged(load, name, round));
                 }
                 for (ExternalBroker broker : given) {
-                    add(load, found(load, broker, round));
+                    add(load, measureExternal(load, broker, round));
                 }
             }
         }
         return results;
     }
 
-    private Outcome started(LoadCase load, String name, int round) throws InterruptedException {
+    private Outcome measureManaged(LoadCase load, String name, int round)
+            throws InterruptedException {
         try {
             Target target = pool.target(name, load.fresh());
-            return measured(load, target, round);
+            return measure(load, target, round);
         } catch (CompareException e) {
             String cause = pool.alive(name) ? "" : "the broker has ended: ";
             return Outcome.failed(load.name(), name, round, cause + e.getMessage());
         }
     }
 
-    private Outcome found(LoadCase load, ExternalBroker broker, int round)
+    private Outcome measureExternal(LoadCase load, ExternalBroker broker, int round)
             throws InterruptedException {
         try {
-            return measured(load, Target.of(broker), round);
+            return measure(load, Target.of(broker), round);
         } catch (CompareException e) {
             return Outcome.failed(load.name(), broker.name(), round, "" + e.getMessage());
         }
     }
 
-    private Outcome measured(LoadCase load, Target target, int round)
+    private Outcome measure(LoadCase load, Target target, int round)
             throws CompareException, InterruptedException {
         Path json = raw.resolve(load.name() + "-" + target.name() + "-" + round + ".json");
         pool.awaitIdle(target.name());
@@ -97,11 +98,11 @@ final class Comparison {
         StringBuilder line = new StringBuilder();
         line.append(outcome.round()).append("  ");
         line.append(String.format("%-14s %-10s", outcome.load(), outcome.broker()));
-        outcome.report().ifPresent(report -> line.append(words(load, report)));
+        outcome.report().ifPresent(report -> line.append(describe(load, report)));
         System.err.println(line.append(outcome.failure()));
     }
 
-    private static String words(LoadCase load, RunReport report) {
+    private static String describe(LoadCase load, RunReport report) {
         StringBuilder words = new StringBuilder();
         for (Figure figure : load.figures()) {
             words.append(

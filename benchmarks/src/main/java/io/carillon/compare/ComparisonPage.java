@@ -24,21 +24,21 @@ record ComparisonPage(
 
     String text() {
         StringBuilder page = new StringBuilder();
-        page.append("<!-- Written by benchmarks/compare. -->\n").append(head()).append('\n');
+        page.append("<!-- Written by benchmarks/compare. -->\n").append(header()).append('\n');
         MarkdownTable who = new MarkdownTable(3, "broker", "version", "keeps messages");
         brokers.forEach(b -> who.row(List.of(b.name(), b.version(), b.storage())));
         options.given.forEach(b -> who.row(List.of(b.name(), "–", "at " + b.address())));
         page.append(who.text()).append('\n');
-        missing.forEach((name, why) -> page.append(absent(name, why)));
-        part(page, "At a glance", tables.glance());
+        missing.forEach((name, why) -> page.append(missingBroker(name, why)));
+        appendSection(page, "At a glance", tables.summary());
         for (Section section : Section.values()) {
-            part(page, section.title(), tables.section(section));
+            appendSection(page, section.title(), tables.section(section));
         }
-        part(page, "What went wrong", tables.complaints());
-        return page.append(idleness()).toString();
+        appendSection(page, "What went wrong", tables.complaints());
+        return page.append(idleCpuNote()).toString();
     }
 
-    private String head() {
+    private String header() {
         return """
         Measured %s: %d cores of %s, %s, %s. Medians of %s of %d s after %d s of load;
         64 bytes, MQTT 3.1.1, up to %d messages of a publisher on their way.
@@ -55,11 +55,11 @@ record ComparisonPage(
                         options.window);
     }
 
-    private static String absent(String name, String why) {
+    private static String missingBroker(String name, String why) {
         return "Without %s: %s.%n%n".formatted(name, why.strip().replaceAll("\\s*\n\\s*", " "));
     }
 
-    private String idleness() {
+    private String idleCpuNote() {
         double cores = results.othersCores();
         return String.format(
                 Locale.ROOT,
@@ -68,7 +68,7 @@ record ComparisonPage(
                 cores > IDLE_CORES_MAX ? ", WHICH IS TOO MUCH: measure again" : "");
     }
 
-    private static void part(StringBuilder page, String title, String text) {
+    private static void appendSection(StringBuilder page, String title, String text) {
         if (!text.isEmpty()) {
             page.append("\n### ").append(title).append("\n\n").append(text);
         }

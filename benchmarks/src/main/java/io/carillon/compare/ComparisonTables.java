@@ -14,7 +14,7 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
     private static final Set<Section> GLANCED = Set.of(Section.TRANSIENT);
 
     /** A row for each broker, a column for each load: rate and CPU µs for each message. */
-    String glance() {
+    String summary() {
         List<LoadCase> shown =
                 loads.stream().filter(load -> GLANCED.contains(load.section())).toList();
         if (shown.isEmpty()) {
@@ -111,12 +111,12 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
                 Numbers.brief(results.memoryBytes(name, broker) / MIB),
                 Numbers.brief(results.median(name, broker, "latencyMicrosP50")),
                 Numbers.brief(results.median(name, broker, "latencyMicrosP99")),
-                wrongs(name, broker),
-                also(load, figure, broker));
+                deliveryErrors(name, broker),
+                extras(load, figure, broker));
     }
 
-    private String also(LoadCase load, Figure figure, String broker) {
-        String extra = ExtraFigure.words(results, load.name(), broker);
+    private String extras(LoadCase load, Figure figure, String broker) {
+        String extra = ExtraFigure.describe(results, load.name(), broker);
         String plain = load.name().replace("-tls", "");
         double times =
                 results.median(plain, broker, figure.rateKey())
@@ -128,7 +128,7 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
         return extra.isEmpty() ? slower : extra + ", " + slower;
     }
 
-    private String wrongs(String load, String broker) {
+    private String deliveryErrors(String load, String broker) {
         if (Double.isNaN(results.sum(load, broker, "lost"))) {
             return "–";
         }

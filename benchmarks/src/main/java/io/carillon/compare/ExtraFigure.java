@@ -26,7 +26,7 @@ enum ExtraFigure {
     }
 
     /** All that a broker's rounds of a load report, by commas. */
-    static String words(Results results, String load, String broker) {
+    static String describe(Results results, String load, String broker) {
         List<String> words = new ArrayList<>();
         for (ExtraFigure extra : values()) {
             double value = results.median(load, broker, extra.key) / extra.unit;

@@ -19,9 +19,9 @@ public final class HiveMqMain {
     public static void main(String[] words) throws Exception {
         Path folder = Path.of("").toAbsolutePath();
         Object builder = Class.forName(BUILDER).getMethod("builder").invoke(null);
-        with(builder, "withConfigurationFolder", folder);
-        with(builder, "withDataFolder", folder.resolve("data"));
-        with(builder, "withExtensionsFolder", folder.resolve("extensions"));
+        setFolder(builder, "withConfigurationFolder", folder);
+        setFolder(builder, "withDataFolder", folder.resolve("data"));
+        setFolder(builder, "withExtensionsFolder", folder.resolve("extensions"));
         Object broker = Class.forName(BUILDER).getMethod("build").invoke(builder);
         Object started = Class.forName(BROKER).getMethod("start").invoke(broker);
         ((CompletableFuture<?>) started).join();
@@ -38,7 +38,7 @@ public final class HiveMqMain {
         }
     }
 
-    private static void with(Object builder, String method, Path folder)
+    private static void setFolder(Object builder, String method, Path folder)
             throws IOException, ReflectiveOperationException {
         Files.createDirectories(folder);
         try {

@@ -36,7 +36,7 @@ record RunningBroker(Broker broker, Process process) implements AutoCloseable {
                                         ended
                                                 ? "ended before it was ready"
                                                 : "was not ready in " + START_SECONDS + " s",
-                                        lastWords(broker.folder().resolve(LOG))));
+                                        lastOutput(broker.folder().resolve(LOG))));
             }
         }
         return running;
@@ -85,7 +85,7 @@ record RunningBroker(Broker broker, Process process) implements AutoCloseable {
         }
     }
 
-    private static String lastWords(Path log) {
+    private static String lastOutput(Path log) {
         try {
             List<String> lines = Files.readAllLines(log);
             return String.join(

@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public final class Clock {
      * @param folder for its file
      * @throws CompareException if the library is not installed
      */
-    static Clock in(Path folder) throws CompareException {
+    static Clock create(Path folder) throws CompareException {
         Clock clock = new Clock(library(), folder.resolve("clock"));
         clock.set(0);
         return clock;
@@ -102,7 +103,7 @@ public final class Clock {
     }
 
     /** Takes away what the library leaves of a process that was killed. */
-    static void forget(long pid) {
+    static void cleanUp(long pid) {
         try {
             for (String name : List.of("faketime_shm_", "sem.faketime_sem_")) {
                 Files.deleteIfExists(MEMORY.resolve(name + pid));

@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ public final class ClockTrial {
      * @throws CompareException if there is no such library, or it does not do what it should
      */
     public static void run(Path folder) throws CompareException, InterruptedException {
-        Clock clock = Clock.in(folder);
+        Clock clock = Clock.create(folder);
         clock.set(AHEAD_MILLIS);
         ProcessBuilder program =
                 new ProcessBuilder(
@@ -52,9 +53,10 @@ public final class ClockTrial {
                     program.redirectErrorStream(true).redirectOutput(said.toFile()).start();
             boolean ended = process.waitFor(END_SECONDS, TimeUnit.SECONDS);
             process.destroyForcibly().waitFor();
-            Clock.forget(process.pid());
+            Clock.cleanUp(process.pid());
             String words = Files.readString(said, StandardCharsets.UTF_8).strip();
-            String wrong = ended ? wrong(words, System.currentTimeMillis()) : "a wait does not end";
+            String wrong =
+                    ended ? findProblem(words, System.currentTimeMillis()) : "a wait does not end";
             if (!wrong.isEmpty()) {
                 throw new CompareException(
                         clock
@@ -68,7 +70,7 @@ public final class ClockTrial {
     }
 
     /** What is wrong with what it has said, or nothing. */
-    static String wrong(String words, long nowMillis) {
+    static String findProblem(String words, long nowMillis) {
         if (!words.matches("-?\\d+ \\d+")) {
             return "it says " + words;
         }

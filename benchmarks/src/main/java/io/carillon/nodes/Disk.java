@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class Disk implements AutoCloseable {
      * @param folder for its files, which take as much room as what is written to the disk
      * @throws CompareException if this user or this machine can't have it
      */
-    public static Disk in(Path folder) throws CompareException, InterruptedException {
+    public static Disk create(Path folder) throws CompareException, InterruptedException {
         Disk disk = new Disk(folder);
         try {
             Files.createDirectories(disk.outer);
@@ -83,7 +84,7 @@ public final class Disk implements AutoCloseable {
     }
 
     /** It hangs no more. */
-    public void goOn() throws CompareException, InterruptedException {
+    public void resume() throws CompareException, InterruptedException {
         if (hangs) {
             Shell.run("fsfreeze", "-u", outer.toString());
             hangs = false;
@@ -94,13 +95,13 @@ public final class Disk implements AutoCloseable {
     public void fill() throws CompareException, InterruptedException {
         try {
             long bytes = Files.getFileStore(inner).getUsableSpace();
-            Shell.run("fallocate", "-l", Long.toString(bytes), ballast().toString());
+            Shell.run("fallocate", "-l", Long.toString(bytes), fillerFile().toString());
         } catch (IOException e) {
             throw new CompareException(inner + " cannot be filled: " + e, e);
         }
     }
 
-    private Path ballast() {
+    private Path fillerFile() {
         return inner.resolve("ballast");
     }
 
@@ -116,13 +117,13 @@ public final class Disk implements AutoCloseable {
     }
 
     /** It is well again, with what it had. The node has ended before. */
-    public void mend() throws CompareException, InterruptedException {
-        goOn();
+    public void repair() throws CompareException, InterruptedException {
+        resume();
         remount();
         try {
-            Files.deleteIfExists(ballast());
+            Files.deleteIfExists(fillerFile());
         } catch (IOException e) {
-            throw new CompareException(ballast() + " cannot be deleted: " + e, e);
+            throw new CompareException(fillerFile() + " cannot be deleted: " + e, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ final class Footprint {
     private Footprint() {}
 
     /** True if this Java has the tool for it. */
-    static boolean tellsHeap() {
+    static boolean canReportHeap() {
         return Files.isExecutable(JCMD);
     }
 

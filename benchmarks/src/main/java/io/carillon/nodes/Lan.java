@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -101,7 +102,7 @@ public final class Lan implements AutoCloseable {
     }
 
     /** From now on packets are lost there and nowhere else. */
-    public void lose(List<Loss> losses) throws CompareException, InterruptedException {
+    public void dropPackets(List<Loss> losses) throws CompareException, InterruptedException {
         for (int host = 0; host < hosts.size(); host++) {
             int to = host;
             String rules =

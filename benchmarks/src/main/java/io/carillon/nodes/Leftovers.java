@@ -39,22 +39,22 @@ public final class Leftovers {
         List<Path> disks = disks();
         for (Path disk : disks) {
             // Nothing ends that waits for it.
-            quietly("fsfreeze", "-u", disk.toString());
+            runIgnoringFailure("fsfreeze", "-u", disk.toString());
         }
         nodes();
         for (Path disk : disks.reversed()) {
-            tell(disk);
-            quietly("umount", disk.toString());
+            logRemoved(disk);
+            runIgnoringFailure("umount", disk.toString());
             Disk.deleteImage(disk);
         }
         for (String host : orphans(names("/run/netns"), HOST)) {
-            tell(host);
-            quietly("ip", "link", "delete", host);
-            quietly("ip", "netns", "delete", host);
+            logRemoved(host);
+            runIgnoringFailure("ip", "link", "delete", host);
+            runIgnoringFailure("ip", "netns", "delete", host);
         }
         for (String bridge : orphans(names("/sys/class/net"), BRIDGE)) {
-            tell(bridge);
-            quietly("ip", "link", "delete", bridge);
+            logRemoved(bridge);
+            runIgnoringFailure("ip", "link", "delete", bridge);
         }
     }
 
@@ -62,14 +62,14 @@ public final class Leftovers {
         for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
             Matcher matcher = NODE.matcher(commandLine(process.pid()));
             if (matcher.find() && isDead(matcher.group(1))) {
-                tell("the node with process " + process.pid());
+                logRemoved("the node with process " + process.pid());
                 process.destroyForcibly();
                 try {
                     process.onExit().get(END_SECONDS, TimeUnit.SECONDS);
                 } catch (ExecutionException | TimeoutException e) {
                     System.err.println("process " + process.pid() + " does not end: " + e);
                 }
-                Clock.forget(process.pid());
+                Clock.cleanUp(process.pid());
             }
         }
     }
@@ -120,11 +120,11 @@ public final class Leftovers {
         return ProcessHandle.of(Long.parseLong(pid)).isEmpty();
     }
 
-    private static void tell(Object what) {
+    private static void logRemoved(Object what) {
         System.err.println("a run that was killed has left " + what + ": it is taken away");
     }
 
-    private static void quietly(String... command) throws InterruptedException {
+    private static void runIgnoringFailure(String... command) throws InterruptedException {
         try {
             Shell.run(command);
         } catch (CompareException e) {

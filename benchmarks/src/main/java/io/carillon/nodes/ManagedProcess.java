@@ -61,7 +61,7 @@ final class ManagedProcess {
         return running().pid();
     }
 
-    boolean runs() {
+    boolean isRunning() {
         Process now = process;
         return now != null && now.isAlive();
     }
@@ -94,10 +94,11 @@ final class ManagedProcess {
 
     /** Says so, with its last words. */
     CompareException failed(String how) {
-        return new CompareException("%s %s; its last words:%n%s".formatted(name, how, lastWords()));
+        return new CompareException(
+                "%s %s; its last words:%n%s".formatted(name, how, lastOutput()));
     }
 
-    private String lastWords() {
+    private String lastOutput() {
         try {
             // Whatever bytes it writes.
             List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);

@@ -74,8 +74,8 @@ public final class Node implements AutoCloseable {
         return program.pid();
     }
 
-    public boolean runs() {
-        return program.runs();
+    public boolean isRunning() {
+        return program.isRunning();
     }
 
     public void launch() throws CompareException {
@@ -169,16 +169,16 @@ public final class Node implements AutoCloseable {
     public void kill() throws CompareException, InterruptedException {
         Process killed = program.kill();
         if (disk != null) {
-            disk.goOn();
+            disk.resume();
         }
         killed.waitFor();
-        forgetClock(killed.pid());
+        cleanUpClock(killed.pid());
     }
 
     /** Its library leaves something however a process ends, as another one is started in it. */
-    private void forgetClock(long pid) {
+    private void cleanUpClock(long pid) {
         if (clock != null) {
-            Clock.forget(pid);
+            Clock.cleanUp(pid);
         }
     }
 
@@ -199,8 +199,8 @@ public final class Node implements AutoCloseable {
     }
 
     /** False if this Java has not the tool that tells. */
-    public static boolean tellsHeap() {
-        return Footprint.tellsHeap();
+    public static boolean canReportHeap() {
+        return Footprint.canReportHeap();
     }
 
     /** Bytes of its objects that live, after it has collected all garbage. */
@@ -231,7 +231,7 @@ public final class Node implements AutoCloseable {
     public void terminate() throws CompareException, InterruptedException {
         long pid = pid();
         int exit = program.terminate();
-        forgetClock(pid);
+        cleanUpClock(pid);
         if (exit != 0) {
             throw program.failed("ended with " + exit + " when it was stopped");
         }

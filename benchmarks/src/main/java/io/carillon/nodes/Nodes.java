@@ -122,8 +122,8 @@ public final class Nodes implements AutoCloseable {
         }
         settings.addAll(spec.settings());
         Path own = spec.folder().resolve(name);
-        Clock clock = spec.clocks() ? Clock.in(own) : null;
-        Disk disk = spec.disks() ? Disk.in(own) : null;
+        Clock clock = spec.clocks() ? Clock.create(own) : null;
+        Disk disk = spec.disks() ? Disk.create(own) : null;
         Node node = new Node(spec.program(), host, own, settings, disk, clock);
         all.add(node);
         return node;
@@ -152,7 +152,7 @@ public final class Nodes implements AutoCloseable {
     /** Starts those that do not run, at once, and waits until all are ready. */
     public void start() throws CompareException, InterruptedException {
         for (Node node : all) {
-            if (!node.runs()) {
+            if (!node.isRunning()) {
                 node.launch();
             }
         }

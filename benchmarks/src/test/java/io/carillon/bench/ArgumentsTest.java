@@ -29,7 +29,7 @@ final class ArgumentsTest {
     @ParameterizedTest
     @EnumSource(Subcommand.class)
     void everyCommandGoesWithoutOptions(Subcommand command) throws UsageException {
-        Settings settings = settings(command.word());
+        Settings settings = settings(command.commandName());
 
         assertEquals(List.of("127.0.0.1:1883"), addresses(settings));
         assertEquals(Protocol.V3_1_1, settings.protocol());

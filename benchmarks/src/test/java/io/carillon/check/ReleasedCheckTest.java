@@ -30,7 +30,7 @@ final class ReleasedCheckTest {
             facts.add(fact.replaceFirst("(--rate|--settle|--carillon): with a value", "$1"));
         }
         for (FaultKind kind : FaultKind.values()) {
-            facts.add("carillon-check --faults takes: " + kind.word());
+            facts.add("carillon-check --faults takes: " + kind.label());
         }
         for (String words : List.of("--help", "--list", "--judge no-file", "--no-such-option")) {
             facts.add(ProgramText.end("carillon-check", words, CheckMain::run));

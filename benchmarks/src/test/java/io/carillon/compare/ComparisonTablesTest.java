@@ -35,7 +35,7 @@ final class ComparisonTablesTest {
                 | carillon       |  110k / 1.50 |
                 | other          | 55.0k / 7.00 |
                 """,
-                tables.glance());
+                tables.summary());
         String row = row(tables.section(Section.TRANSIENT), "other");
         assertEquals(
                 List.of("pairs q1", "other", "55.0k", "9 %", "0.50", "7.00", "4.67", "16.0"),

@@ -20,6 +20,6 @@ class ClockTrialTest {
                 "ld.so: no library | it says ld.so: no library",
             })
     void onlyTheClockIsToBeWrong(String said, String wrong) {
-        assertEquals(wrong, ClockTrial.wrong(said, NOW_MILLIS));
+        assertEquals(wrong, ClockTrial.findProblem(said, NOW_MILLIS));
     }
 }

@@ -117,7 +117,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
     }
 
     /** Leaves in the socket what the broker sends, or takes it again. */
-    protected final void hold(boolean held) {
+    protected final void pauseReading(boolean held) {
         if (channel != null) {
             channel.config().setAutoRead(!held);
         }
@@ -168,14 +168,14 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
                     partial = context.alloc().buffer().writeBytes(in);
                 }
             } else {
-                goOn(partial.discardSomeReadBytes().writeBytes(in));
+                parsePartial(partial.discardSomeReadBytes().writeBytes(in));
             }
         } finally {
             in.release();
         }
     }
 
-    private void goOn(ByteBuf joined) {
+    private void parsePartial(ByteBuf joined) {
         parse(joined);
         if (!joined.isReadable()) {
             partial = null;

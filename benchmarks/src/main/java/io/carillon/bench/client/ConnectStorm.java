@@ -85,14 +85,14 @@ public final class ConnectStorm {
                                 (_, failure) -> {
                                     connecting--;
                                     if (failure == null) {
-                                        took(client, System.nanoTime() - beganNanos);
+                                        recordConnected(client, System.nanoTime() - beganNanos);
                                     } else {
                                         refused();
                                     }
                                 });
     }
 
-    private void took(Client client, long nanos) {
+    private void recordConnected(Client client, long nanos) {
         connected++;
         loop.latency().record(nanos);
         kept.add(client);

@@ -68,7 +68,7 @@ public final class LoadLoops implements AutoCloseable {
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(ChannelOption.RECVBUF_ALLOCATOR, client.loop().reads())
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                        .handler(transport.under(client, to));
+                        .handler(transport.wrap(client, to));
         if (source != null) {
             if (Epoll.isAvailable()) {
                 // The port is chosen when the peer is known: each pair of addresses has them all.
@@ -81,12 +81,12 @@ public final class LoadLoops implements AutoCloseable {
                 .addListener(
                         done -> {
                             if (!done.isSuccess()) {
-                                client.fail(whyNot(to, done.cause()));
+                                client.fail(describeFailure(to, done.cause()));
                             }
                         });
     }
 
-    private static String whyNot(InetSocketAddress to, Throwable cause) {
+    private static String describeFailure(InetSocketAddress to, Throwable cause) {
         String next =
                 switch (cause) {
                     case ConnectTimeoutException _ -> "; is it reachable?";
@@ -115,7 +115,7 @@ public final class LoadLoops implements AutoCloseable {
 
     /** Does something on each loop's thread and waits until all have. */
     public void onEach(Consumer<LoadLoop> action) {
-        gather(
+        collect(
                 loop -> {
                     action.accept(loop);
                     return loop;
@@ -124,13 +124,13 @@ public final class LoadLoops implements AutoCloseable {
 
     /** What all clients have counted so far. */
     public CounterSnapshot snapshot() {
-        return gather(loop -> loop.counters().snapshot()).stream()
+        return collect(loop -> loop.counters().snapshot()).stream()
                 .reduce(CounterSnapshot.ZERO, CounterSnapshot::plus);
     }
 
     /** The first fault of the first loop that has one. */
     public Optional<String> firstFault() {
-        return gather(loop -> Optional.ofNullable(loop.counters().firstFault())).stream()
+        return collect(loop -> Optional.ofNullable(loop.counters().firstFault())).stream()
                 .flatMap(Optional::stream)
                 .findFirst();
     }
@@ -156,7 +156,7 @@ public final class LoadLoops implements AutoCloseable {
         return sum;
     }
 
-    private <T> List<T> gather(Function<LoadLoop, T> question) {
+    private <T> List<T> collect(Function<LoadLoop, T> question) {
         List<Future<T>> answers = new ArrayList<>();
         for (LoadLoop loop : loops) {
             answers.add(loop.events().submit(() -> question.apply(loop)));

@@ -128,12 +128,12 @@ public final class Publisher extends Sender {
     @Override
     protected void endTurn() {
         if (active()) {
-            fill();
+            fillWindow();
         }
         super.endTurn();
     }
 
-    private void fill() {
+    private void fillWindow() {
         int messages = allowed();
         if (messages <= 0) {
             return;

@@ -12,7 +12,7 @@ public final class RetainedReader extends Receiver {
     private long wrong;
     private long doubled;
 
-    /** A reader that does nothing before {@link #look}. */
+    /** A reader that does nothing before {@link #subscribe}. */
     public RetainedReader(
             LoadLoop loop, Identity identity, String filter, int qos, int publishers) {
         super(loop, identity);
@@ -25,7 +25,7 @@ public final class RetainedReader extends Receiver {
     }
 
     /** Subscribes: what is retained comes. */
-    public void look() {
+    public void subscribe() {
         out().writeBytes(Frames.subscribe(protocol(), 1, filter, qos));
     }
 

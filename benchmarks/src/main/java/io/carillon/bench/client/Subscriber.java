@@ -90,14 +90,14 @@ public final class Subscriber extends Receiver {
         if (subscribes) {
             out().writeBytes(Frames.subscribe(protocol(), 1, filter, qos));
         } else {
-            hold(true);
+            pauseReading(true);
             becomeReady();
         }
     }
 
     /** Reads what waits for it. */
     public void resume() {
-        hold(false);
+        pauseReading(false);
     }
 
     @Override
@@ -119,7 +119,7 @@ public final class Subscriber extends Receiver {
             latency.record(System.nanoTime() - PayloadHeader.nanos(in, at));
         }
         if (publisher != heardFrom) {
-            tell();
+            notifyPublisher();
             heardFrom = publisher;
         }
         if (heardMessages++ == 0) {
@@ -129,12 +129,12 @@ public final class Subscriber extends Receiver {
 
     @Override
     protected void endTurn() {
-        tell();
+        notifyPublisher();
         counters.lastDeliveryNanos = loop.turnNanos();
         super.endTurn();
     }
 
-    private void tell() {
+    private void notifyPublisher() {
         if (heardMessages == 0) {
             return;
         }

@@ -61,7 +61,7 @@ public record Axis(DoubleUnaryOperator place, List<Tick> ticks) {
     }
 
     /** The place of a value between 0 and 1. */
-    double at(double value) {
+    double position(double value) {
         return Math.clamp(place.applyAsDouble(value), 0, 1);
     }
 

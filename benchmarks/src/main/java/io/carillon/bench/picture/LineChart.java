@@ -56,19 +56,19 @@ public record LineChart(String title, Axis across, Axis up, List<Series> series,
     private record Frame(double x, double y, double width, double height, LineChart chart) {
         Point place(Point value) {
             return new Point(
-                    x + width * chart.across.at(value.x()),
-                    y + height * (1 - chart.up.at(value.y())));
+                    x + width * chart.across.position(value.x()),
+                    y + height * (1 - chart.up.position(value.y())));
         }
 
         void grid(List<Shape> shapes) {
             for (Axis.Tick tick : chart.up.ticks()) {
-                double at = y + height * (1 - chart.up.at(tick.value()));
+                double at = y + height * (1 - chart.up.position(tick.value()));
                 shapes.add(Shape.line(x, at, x + width, at, Palette.GRID, 0.3));
                 shapes.add(
                         new Shape.Label(x - 6, at + 4, tick.words(), 11, Anchor.END, Palette.TEXT));
             }
             for (Axis.Tick tick : chart.across.ticks()) {
-                double at = x + width * chart.across.at(tick.value());
+                double at = x + width * chart.across.position(tick.value());
                 shapes.add(Shape.line(at, y + height, at, y + height + 4, Palette.GRID, 0.6));
                 shapes.add(
                         new Shape.Label(

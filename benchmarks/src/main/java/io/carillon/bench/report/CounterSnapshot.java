@@ -36,7 +36,7 @@ public record CounterSnapshot(
     }
 
     /** Grows as long as anything happens. */
-    public long moves() {
+    public long activity() {
         return sent + acknowledged + refused + delivered;
     }
 

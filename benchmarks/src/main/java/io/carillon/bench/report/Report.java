@@ -40,7 +40,7 @@ public final class Report {
     }
 
     /** Says what was run, where and when; only programs read it. */
-    public Report about(Map<String, ?> more) {
+    public Report addMetadata(Map<String, ?> more) {
         about.putAll(more);
         return this;
     }

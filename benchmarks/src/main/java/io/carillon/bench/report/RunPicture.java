@@ -52,7 +52,7 @@ public final class RunPicture {
 
     private List<LineChart> charts() {
         List<LineChart> charts = new ArrayList<>();
-        if (holds(Sample::sentPerSecond) || holds(Sample::deliveredPerSecond)) {
+        if (hasValues(Sample::sentPerSecond) || hasValues(Sample::deliveredPerSecond)) {
             charts.add(
                     overTime(
                             "messages per second",
@@ -62,7 +62,7 @@ public final class RunPicture {
         if (!report.latencyCurve().isEmpty()) {
             charts.add(latency(report.latencyCurve()));
         }
-        if (holds(Sample::brokerResidentBytes)) {
+        if (hasValues(Sample::brokerResidentBytes)) {
             charts.add(
                     overTime(
                             "broker CPU, cores busy",
@@ -75,7 +75,7 @@ public final class RunPicture {
         return charts;
     }
 
-    private boolean holds(ToDoubleFunction<Sample> value) {
+    private boolean hasValues(ToDoubleFunction<Sample> value) {
         return samples.stream().anyMatch(sample -> value.applyAsDouble(sample) > 0);
     }
 

@@ -80,7 +80,7 @@ final class BackgroundLoad {
 
     private void work() {
         for (int round = 0; !end.await(EVERY_MILLIS); round++) {
-            comeAndGo(round);
+            connectAndDisconnect(round);
             if (round % ROUNDS_PER_SECOND == 0 && setterIsDone()) {
                 retained += RETAINED;
                 onSetter(() -> setter.set(RETAINED));
@@ -88,7 +88,7 @@ final class BackgroundLoad {
         }
     }
 
-    private void comeAndGo(int number) {
+    private void connectAndDisconnect(int number) {
         List<IdleClient> one =
                 List.of(new IdleClient(run.loops().loop(number), run.transientClient("c", number)));
         try {

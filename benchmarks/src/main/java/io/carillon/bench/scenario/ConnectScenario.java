@@ -29,10 +29,10 @@ public final class ConnectScenario implements Scenario {
 
         ConnectStorms storms = new ConnectStorms(run);
         storms.onEach(ConnectStorm::start);
-        pass(run, storms, "warm-up", settings.warmupSeconds());
+        runPhase(run, storms, "warm-up", settings.warmupSeconds());
         run.loops().onEach(loop -> loop.latency().clear());
         Handshakes before = Handshakes.now(run, storms);
-        pass(run, storms, "measure", settings.seconds());
+        runPhase(run, storms, "measure", settings.seconds());
         Handshakes measured = Handshakes.now(run, storms).since(before);
         Latency latency = run.loops().latency();
         storms.onEach(ConnectStorm::stop);
@@ -46,7 +46,7 @@ public final class ConnectScenario implements Scenario {
         return report;
     }
 
-    private static void pass(Run run, ConnectStorms storms, String phase, int seconds)
+    private static void runPhase(Run run, ConnectStorms storms, String phase, int seconds)
             throws IOException {
         Handshakes last = Handshakes.now(run, storms);
         for (int i = 0; i < seconds && !run.interruption().await(1_000); i++) {

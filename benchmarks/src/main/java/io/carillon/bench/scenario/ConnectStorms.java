@@ -36,7 +36,7 @@ final class ConnectStorms {
                                 loop ->
                                         new ConnectStorm(
                                                 loop,
-                                                () -> dial(loop),
+                                                () -> connect(loop),
                                                 share(settings.connecting(), loops),
                                                 share(settings.keep(), loops)))
                         .toList();
@@ -46,10 +46,10 @@ final class ConnectStorms {
         return Math.ceilDiv(all, loops.size());
     }
 
-    private Client dial(LoadLoop loop) {
+    private Client connect(LoadLoop loop) {
         int number = dialled.getAndIncrement() & Integer.MAX_VALUE;
         Client client = new IdleClient(loop, run.transientClient("c", number));
-        run.dial(client, number);
+        run.startConnecting(client, number);
         return client;
     }
 

@@ -29,9 +29,9 @@ public final class IdleScenario implements Scenario {
         run.connect(idleClients);
         Measurement opened = Measurement.now(run);
         print("open", idleClients.size(), opened);
-        hold(run, idleClients.size(), opened);
+        keepOpen(run, idleClients.size(), opened);
         Measurement after = Measurement.now(run);
-        long answered = ask(run, idleClients);
+        long answered = pingAll(run, idleClients);
 
         Report report =
                 new Report()
@@ -54,7 +54,7 @@ public final class IdleScenario implements Scenario {
     }
 
     /** How many connections still have a broker at their other end, which only they can tell. */
-    private static long ask(Run run, List<IdleClient> idleClients) {
+    private static long pingAll(Run run, List<IdleClient> idleClients) {
         run.onEach(idleClients, IdleClient::ping);
         long answered = answered(run, idleClients);
         for (int waited = 0;
@@ -74,7 +74,7 @@ public final class IdleScenario implements Scenario {
         return answered.sum();
     }
 
-    private static void hold(Run run, int connections, Measurement opened) throws IOException {
+    private static void keepOpen(Run run, int connections, Measurement opened) throws IOException {
         Measurement last = opened;
         for (int i = 0; i < run.settings().seconds(); i++) {
             if (run.interruption().await(1_000)) {

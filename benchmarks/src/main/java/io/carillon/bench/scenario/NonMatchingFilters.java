@@ -26,7 +26,7 @@ final class NonMatchingFilters {
     }
 
     /** So many of them, dealt to holders in turn. */
-    List<List<String>> dealt(int filters, int holders) {
+    List<List<String>> distribute(int filters, int holders) {
         List<List<String>> hands = new ArrayList<>();
         for (int i = 0; i < holders; i++) {
             hands.add(new ArrayList<>());

@@ -56,7 +56,7 @@ public final class OfflineScenario implements Scenario {
         reportDrain(report, settings, drained);
         traffic.losses().report(report);
         traffic.disconnect();
-        forget(run, returning.size());
+        endSessions(run, returning.size());
         run.reportFaults(report);
         return report;
     }
@@ -109,7 +109,7 @@ public final class OfflineScenario implements Scenario {
     }
 
     /** Ends the sessions, so that the broker is as it was. */
-    private static void forget(Run run, int sessions) throws LoadException {
+    private static void endSessions(Run run, int sessions) throws LoadException {
         List<IdleClient> clients = new ArrayList<>();
         for (int i = 0; i < sessions; i++) {
             clients.add(new IdleClient(run.loops().loop(i), run.transientClient("s", i)));

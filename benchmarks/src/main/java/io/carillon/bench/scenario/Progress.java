@@ -57,14 +57,14 @@ final class Progress {
             if (run.interruption().await(LOOK_EVERY_MILLIS)) {
                 return;
             }
-            long now = run.loops().snapshot().moves();
+            long now = run.loops().snapshot().activity();
             quietLooks = now == moved ? quietLooks + 1 : 0;
             moved = now;
             if (++looks % LOOKS_PER_SECOND == 0) {
                 second(phase);
             }
         }
-        rest(phase);
+        sampleRemainder(phase);
     }
 
     private void second(String phase) throws IOException {
@@ -73,7 +73,7 @@ final class Progress {
     }
 
     /** What is left of a phase that ended within a second: too short to be printed. */
-    private void rest(String phase) throws IOException {
+    private void sampleRemainder(String phase) throws IOException {
         Measurement now = Measurement.now(run);
         if (now.nanos() - last.nanos() > REST_LEAST_NANOS) {
             var _ = sample(phase, now);

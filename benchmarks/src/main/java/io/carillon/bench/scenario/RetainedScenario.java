@@ -40,7 +40,7 @@ public final class RetainedScenario implements Scenario {
         report(report, settings, "set", set.since(begin), topics);
 
         begin = Measurement.now(run);
-        onEach(run, readers, RetainedReader::look);
+        onEach(run, readers, RetainedReader::subscribe);
         long wanted = topics * readers.size();
         until(run, () -> run.loops().snapshot().delivered() >= wanted);
         Measurement got = Measurement.now(run).atLastDelivery();
@@ -128,7 +128,7 @@ public final class RetainedScenario implements Scenario {
             if (run.interruption().await(LOOK_EVERY_MILLIS)) {
                 return;
             }
-            long now = run.loops().snapshot().moves();
+            long now = run.loops().snapshot().activity();
             quiet = now == moved ? quiet + 1 : 0;
             moved = now;
         }

@@ -90,7 +90,7 @@ public record Run(
             Client client = clients.get(i);
             acquire(connecting);
             var _ = client.ready().whenComplete((done, failure) -> connecting.release());
-            dial(client, i + shift);
+            startConnecting(client, i + shift);
         }
         for (Client client : clients) {
             awaitReady(client);
@@ -98,7 +98,7 @@ public record Run(
     }
 
     /** Begins to connect a client, the address and the source being those of that number. */
-    void dial(Client client, int number) {
+    void startConnecting(Client client, int number) {
         loops.connect(client, address(number), source(number));
     }
 

@@ -47,7 +47,7 @@ final class TrafficBuilder {
     /** All subscribers get everything that is published to one topic. */
     TrafficBuilder fanOut(String name, int qos) {
         String topic = run.topic(name + "all");
-        return everyone(
+        return addSubscribers(
                 publishers(run.settings().publishers(), topic, false, qos, subscriberCount()),
                 topic,
                 qos);
@@ -56,7 +56,7 @@ final class TrafficBuilder {
     /** Each publisher has a topic of its own; each subscriber takes them all by a wildcard. */
     TrafficBuilder fanIn(String name, int qos) {
         String topics = run.topic(name);
-        return everyone(
+        return addSubscribers(
                 publishers(run.settings().publishers(), topics, true, qos, subscriberCount()),
                 topics + "+",
                 qos);
@@ -74,7 +74,8 @@ final class TrafficBuilder {
                 publishers(settings.publishers(), topics, true, qos, settings.groups());
         for (int group = 0; group < settings.groups(); group++) {
             String filter = "$share/g" + group + "/" + topics + "+";
-            SharedDeliveryCheck deliveryCheck = SharedDeliveryCheck.first(heard.size(), span());
+            SharedDeliveryCheck deliveryCheck =
+                    SharedDeliveryCheck.first(heard.size(), trackedNumbers());
             for (int member = 0; member < settings.members(); member++) {
                 subscriber(group, filter, qos, first, heard, deliveryCheck);
                 deliveryCheck = deliveryCheck.next();
@@ -84,7 +85,7 @@ final class TrafficBuilder {
     }
 
     /** How many numbers a group remembers. */
-    private int span() {
+    private int trackedNumbers() {
         Settings settings = run.settings();
         long least = (long) WINDOWS_REMEMBERED * settings.window() * settings.groups();
         return Integer.highestOneBit(Math.clamp(2 * least, SPAN_MIN, SPAN_MAX));
@@ -94,7 +95,7 @@ final class TrafficBuilder {
         return run.settings().subscribers();
     }
 
-    private TrafficBuilder everyone(List<Publisher> heard, String filter, int qos) {
+    private TrafficBuilder addSubscribers(List<Publisher> heard, String filter, int qos) {
         int first = heard.getFirst().number();
         for (int i = 0; i < subscriberCount(); i++) {
             subscriber(i, filter, qos, first, heard, new SubscriberDeliveryCheck(heard.size()));

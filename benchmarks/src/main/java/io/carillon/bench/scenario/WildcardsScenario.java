@@ -35,7 +35,7 @@ public final class WildcardsScenario implements Scenario {
         int holderCount = Math.min(settings.connections(), settings.filters());
         for (List<String> filters :
                 new NonMatchingFilters(run.topic(""), settings.pairs())
-                        .dealt(settings.filters(), holderCount)) {
+                        .distribute(settings.filters(), holderCount)) {
             int number = holders.size();
             holders.add(
                     new FilterHolder(

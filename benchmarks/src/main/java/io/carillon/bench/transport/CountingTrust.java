@@ -4,6 +4,7 @@ import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.atomic.LongAdder;
+
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -19,7 +20,7 @@ final class CountingTrust extends X509ExtendedTrustManager {
         this.trust = trust;
     }
 
-    long asked() {
+    long checkCount() {
         return asked.sum();
     }
 

@@ -89,10 +89,10 @@ final class TlsLayer {
     }
 
     long fullHandshakes() {
-        return trust.asked();
+        return trust.checkCount();
     }
 
     long resumedHandshakes() {
-        return Math.max(0, handshakes.sum() - trust.asked());
+        return Math.max(0, handshakes.sum() - trust.checkCount());
     }
 }

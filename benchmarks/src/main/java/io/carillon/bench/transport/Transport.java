@@ -39,7 +39,7 @@ public final class Transport {
      * before it. The client's channel is active once MQTT may be written, and what it reads is
      * MQTT.
      */
-    public ChannelHandler under(ChannelHandler client, InetSocketAddress to) {
+    public ChannelHandler wrap(ChannelHandler client, InetSocketAddress to) {
         return tls == null && webSocket == null ? client : new Layers(client, to);
     }
 

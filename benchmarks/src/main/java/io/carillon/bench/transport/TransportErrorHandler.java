@@ -10,13 +10,13 @@ final class TransportErrorHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
-            context.fireExceptionCaught(TransportErrors.explained(handshake.cause()));
+            context.fireExceptionCaught(TransportErrors.explain(handshake.cause()));
         }
         context.fireUserEventTriggered(event);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        context.fireExceptionCaught(TransportErrors.explained(cause));
+        context.fireExceptionCaught(TransportErrors.explain(cause));
     }
 }

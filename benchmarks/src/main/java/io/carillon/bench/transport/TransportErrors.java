@@ -14,13 +14,13 @@ import javax.net.ssl.SSLException;
 final class TransportErrors {
     private TransportErrors() {}
 
-    static TransportException explained(Throwable cause) {
+    static TransportException explain(Throwable cause) {
         for (Throwable each = cause; each != null; each = each.getCause()) {
             if (each instanceof TransportException already) {
                 return already;
             }
         }
-        return new TransportException(words(cause), cause);
+        return new TransportException(describe(cause), cause);
     }
 
     /** The last of the causes, which mostly says most. */
@@ -32,7 +32,7 @@ final class TransportErrors {
         return root;
     }
 
-    private static String words(Throwable cause) {
+    private static String describe(Throwable cause) {
         for (Throwable each = cause; each != null; each = each.getCause()) {
             switch (each) {
                 case CertificateException _ -> {

@@ -34,11 +34,11 @@ final class TrustManagers {
             factory.init(trusted);
             return extended(factory);
         } catch (IOException | GeneralSecurityException e) {
-            throw new TransportException(whatIsWrong(ca) + TransportErrors.root(e), e);
+            throw new TransportException(describeProblem(ca) + TransportErrors.root(e), e);
         }
     }
 
-    private static String whatIsWrong(@Nullable Path ca) {
+    private static String describeProblem(@Nullable Path ca) {
         return ca == null ? "Java's trusted certificates: " : "--ca " + ca + ": ";
     }
 

@@ -162,7 +162,7 @@ public final class CampaignMain implements Callable<Integer> {
     }
 
     private Set<Requirement> availableOnThisMachine() throws InterruptedException {
-        Set<Requirement> available = Requirement.given();
+        Set<Requirement> available = Requirement.ofMachine();
         try {
             ClockTrial.run(work.resolve("clock-trial"));
         } catch (CompareException e) {

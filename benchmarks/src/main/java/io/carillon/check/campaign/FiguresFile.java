@@ -71,16 +71,16 @@ final class FiguresFile {
     static Figures read(Path file) throws CompareException {
         JsonObject tree = JsonObject.read(file);
         Map<String, Faults> faults = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonObject> each : tree.treesByKey("faults").entrySet()) {
+        for (Map.Entry<String, JsonObject> each : tree.objectsByKey("faults").entrySet()) {
             JsonObject of = each.getValue();
             faults.put(each.getKey(), new Faults(of.numbers(RECOVERED), of.numbers(MISSED)));
         }
         Map<String, Promise> promises = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonObject> each : tree.treesByKey("promises").entrySet()) {
+        for (Map.Entry<String, JsonObject> each : tree.objectsByKey("promises").entrySet()) {
             promises.put(each.getKey(), promise(each.getValue()));
         }
         List<Finding> findings = new ArrayList<>();
-        for (JsonObject each : tree.trees("findings")) {
+        for (JsonObject each : tree.objects("findings")) {
             findings.add(finding(each));
         }
         return new Figures(
@@ -103,7 +103,7 @@ final class FiguresFile {
     private static Finding finding(JsonObject tree) throws CompareException {
         return new Finding(
                 tree.text("round"),
-                tree.truth("decided"),
+                tree.bool("decided"),
                 tree.texts("what"),
                 tree.text("again"),
                 tree.text("folder"));

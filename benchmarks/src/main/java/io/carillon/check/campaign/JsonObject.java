@@ -31,21 +31,21 @@ record JsonObject(String file, Map<?, ?> values) {
         if (values.get(key) instanceof Number number) {
             return Math.round(number.doubleValue());
         }
-        throw wrong(key, "a number");
+        throw invalid(key, "a number");
     }
 
-    boolean truth(String key) throws CompareException {
+    boolean bool(String key) throws CompareException {
         if (values.get(key) instanceof Boolean truth) {
             return truth;
         }
-        throw wrong(key, "true or false");
+        throw invalid(key, "true or false");
     }
 
     String text(String key) throws CompareException {
         if (values.get(key) instanceof String text) {
             return text;
         }
-        throw wrong(key, "a text");
+        throw invalid(key, "a text");
     }
 
     /** True if there is such a key with anything but null. */
@@ -64,20 +64,20 @@ record JsonObject(String file, Map<?, ?> values) {
                 .toList();
     }
 
-    JsonObject tree(String key) throws CompareException {
+    JsonObject object(String key) throws CompareException {
         if (values.get(key) instanceof Map<?, ?> map) {
             return new JsonObject(file, map);
         }
-        throw wrong(key, "an object");
+        throw invalid(key, "an object");
     }
 
-    List<JsonObject> trees(String key) throws CompareException {
-        return list(key).stream().map(this::tree).toList();
+    List<JsonObject> objects(String key) throws CompareException {
+        return list(key).stream().map(this::object).toList();
     }
 
     /** The parts of an object that has as many as there happen to be. */
-    Map<String, JsonObject> treesByKey(String key) throws CompareException {
-        return byKey(key, this::tree);
+    Map<String, JsonObject> objectsByKey(String key) throws CompareException {
+        return byKey(key, this::object);
     }
 
     Map<String, Long> numbersByKey(String key) throws CompareException {
@@ -91,21 +91,21 @@ record JsonObject(String file, Map<?, ?> values) {
             map.forEach((name, part) -> parts.put(String.valueOf(name), value.apply(part)));
             return parts;
         }
-        throw wrong(key, "an object");
+        throw invalid(key, "an object");
     }
 
     private List<?> list(String key) throws CompareException {
         if (values.get(key) instanceof List<?> list) {
             return list;
         }
-        throw wrong(key, "a list");
+        throw invalid(key, "a list");
     }
 
-    private JsonObject tree(@Nullable Object value) {
+    private JsonObject object(@Nullable Object value) {
         return new JsonObject(file, value instanceof Map<?, ?> map ? map : Map.of());
     }
 
-    private CompareException wrong(String key, String what) {
+    private CompareException invalid(String key, String what) {
         return new CompareException("%s: %s is not %s".formatted(file, key, what));
     }
 }

@@ -4,6 +4,7 @@ import io.carillon.check.campaign.Figures.Faults;
 import io.carillon.check.campaign.Figures.Finding;
 import io.carillon.check.campaign.Figures.Promise;
 import io.carillon.compare.MarkdownTable;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -45,11 +46,11 @@ final class Page {
         table.row(List.of("not decided", count(figures.undecided())));
         table.row(List.of("hours", hours(figures.wallMillis() / MILLIS_PER_HOUR)));
         table.row(List.of("of these under load", hours(figures.loadSeconds() / SECONDS_PER_HOUR)));
-        table.row(List.of("messages sent", count(event(figures, "Sent"))));
-        table.row(List.of("acknowledged", count(event(figures, "Acknowledged"))));
-        table.row(List.of("delivered", count(event(figures, "Delivered"))));
-        table.row(List.of("connections accepted", count(event(figures, "Accepted"))));
-        table.row(List.of("faults", count(event(figures, "FaultBegan"))));
+        table.row(List.of("messages sent", count(eventCount(figures, "Sent"))));
+        table.row(List.of("acknowledged", count(eventCount(figures, "Acknowledged"))));
+        table.row(List.of("delivered", count(eventCount(figures, "Delivered"))));
+        table.row(List.of("connections accepted", count(eventCount(figures, "Accepted"))));
+        table.row(List.of("faults", count(eventCount(figures, "FaultBegan"))));
         table.row(List.of("promises checked", count(sum(figures, Promise::checked))));
         table.row(List.of("violations", count(sum(figures, Promise::violations))));
         return table.text();
@@ -59,7 +60,7 @@ final class Page {
         return figures.promises().values().stream().mapToLong(of).sum();
     }
 
-    private static long event(Figures figures, String kind) {
+    private static long eventCount(Figures figures, String kind) {
         return figures.events().getOrDefault(kind, 0L);
     }
 

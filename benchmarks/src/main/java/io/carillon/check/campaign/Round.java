@@ -1,6 +1,7 @@
 package io.carillon.check.campaign;
 
 import io.carillon.check.nemesis.FaultKind;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -50,7 +51,7 @@ record Round(
         options.addAll(
                 List.of(
                         "--faults",
-                        faults.stream().map(FaultKind::word).collect(Collectors.joining(","))));
+                        faults.stream().map(FaultKind::label).collect(Collectors.joining(","))));
         if (together) {
             options.add("--together");
         }

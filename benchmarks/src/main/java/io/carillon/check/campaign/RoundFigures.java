@@ -24,7 +24,7 @@ final class RoundFigures {
             throws CompareException {
         Map<String, Promise> promises = new TreeMap<>();
         List<String> broken = new ArrayList<>();
-        for (JsonObject each : verdict.trees("promises")) {
+        for (JsonObject each : verdict.objects("promises")) {
             String promise = each.text("promise");
             long times = each.number("violations");
             promises.put(promise, new Promise(each.number("checked"), times, times > 0 ? 1 : 0));
@@ -47,17 +47,17 @@ final class RoundFigures {
     }
 
     private static String first(JsonObject promise) throws CompareException {
-        List<JsonObject> first = promise.trees("first");
+        List<JsonObject> first = promise.objects("first");
         return first.isEmpty() ? "" : first.getFirst().text("what");
     }
 
     private static Map<String, Faults> faults(JsonObject verdict) throws CompareException {
         Map<String, Faults> faults = new TreeMap<>();
-        for (JsonObject fault : verdict.trees("faults")) {
+        for (JsonObject fault : verdict.objects("faults")) {
             List<Long> millis = List.of(fault.number("millis"));
             faults.merge(
                     fault.text("kind"),
-                    fault.truth("recovered")
+                    fault.bool("recovered")
                             ? new Faults(millis, List.of())
                             : new Faults(List.of(), millis),
                     Faults::plus);

@@ -45,7 +45,7 @@ final class RoundProcess implements Runner {
 
     @Override
     public Figures run(Round round) throws InterruptedException {
-        say(round + ": " + String.join(" ", round.options()));
+        log(round + ": " + String.join(" ", round.options()));
         Path folder = work.resolve("round-%03d-%d".formatted(round.number(), round.seed()));
         String again = checker.getFileName() + " " + String.join(" ", round.options());
         long began = System.nanoTime();
@@ -63,7 +63,7 @@ final class RoundProcess implements Runner {
                     delete(folder.resolve("run/nodes"), RoundProcess::isData);
                 }
             } else {
-                String why = "ended with %d: %s".formatted(exit, lastWords(folder));
+                String why = "ended with %d: %s".formatted(exit, lastOutput(folder));
                 figures = RoundFigures.undecided(round, millis, why, again, folder.toString());
             }
         } catch (CompareException | IOException e) {
@@ -71,7 +71,7 @@ final class RoundProcess implements Runner {
             String why = String.valueOf(e.getMessage());
             figures = RoundFigures.undecided(round, millis, why, again, folder.toString());
         }
-        tell(round, figures);
+        logResult(round, figures);
         return figures;
     }
 
@@ -110,7 +110,7 @@ final class RoundProcess implements Runner {
         }
     }
 
-    private static String lastWords(Path folder) throws IOException {
+    private static String lastOutput(Path folder) throws IOException {
         List<String> lines = Files.readAllLines(folder.resolve("progress.txt"));
         return lines.reversed().stream()
                 .filter(line -> line.startsWith("carillon-check: "))
@@ -136,12 +136,12 @@ final class RoundProcess implements Runner {
         return Files.isRegularFile(file) && !file.endsWith("output.log");
     }
 
-    private static void tell(Round round, Figures figures) {
+    private static void logResult(Round round, Figures figures) {
         String verdict =
                 figures.findings().isEmpty()
                         ? "all was kept"
                         : String.join("; ", figures.findings().getFirst().what());
-        say(
+        log(
                 String.format(
                         Locale.ROOT,
                         "round %d: %s (%,d s)",
@@ -150,7 +150,7 @@ final class RoundProcess implements Runner {
                         TimeUnit.MILLISECONDS.toSeconds(figures.wallMillis())));
     }
 
-    private static void say(String words) {
+    private static void log(String words) {
         System.err.println("carillon-check: " + words);
     }
 }

@@ -38,14 +38,14 @@ record Rounds(long seed, Set<Requirement> enabled, List<String> more) {
     /** The round of that number, from 1. */
     Round round(int number) {
         Random random = new Random((seed * SPREAD + number) * SPREAD);
-        int nodes = one(NODES, random);
+        int nodes = pick(NODES, random);
         int replicas =
                 switch (nodes) {
-                    case 3 -> one(REPLICAS_OF_THREE, random);
-                    case 5 -> one(REPLICAS_OF_FIVE, random);
+                    case 3 -> pick(REPLICAS_OF_THREE, random);
+                    case 5 -> pick(REPLICAS_OF_FIVE, random);
                     default -> 1;
                 };
-        Fsync fsync = one(List.of(Fsync.values()), random);
+        Fsync fsync = pick(List.of(Fsync.values()), random);
         int ofFaults = random.nextInt(SEEDS);
         List<FaultKind> faults = faults(nodes, replicas, fsync, random);
         return new Round(
@@ -67,10 +67,10 @@ record Rounds(long seed, Set<Requirement> enabled, List<String> more) {
                         .toList();
         List<FaultKind> drawn = new ArrayList<>(survived);
         Collections.shuffle(drawn, random);
-        return drawn.stream().limit(one(KINDS, random)).sorted().toList();
+        return drawn.stream().limit(pick(KINDS, random)).sorted().toList();
     }
 
-    private static <T> T one(List<T> of, Random random) {
+    private static <T> T pick(List<T> of, Random random) {
         return of.get(random.nextInt(of.size()));
     }
 }

@@ -35,7 +35,7 @@ final class SideBySide {
                 throw new CompareException("--table takes NAME=FILE, not '" + each + "'");
             }
             JsonObject verdict = JsonObject.read(Path.of(each.substring(equals + 1)));
-            String faults = String.join(", ", verdict.tree("settings").texts("faults"));
+            String faults = String.join(", ", verdict.object("settings").texts("faults"));
             table.verdicts
                     .computeIfAbsent(faults.isEmpty() ? "none" : faults, _ -> new LinkedHashMap<>())
                     .put(each.substring(0, equals), verdict);
@@ -54,7 +54,7 @@ final class SideBySide {
         MarkdownTable table = new MarkdownTable(1, head.toArray(String[]::new));
         Set<String> promises = new LinkedHashSet<>();
         for (JsonObject verdict : brokers.values()) {
-            for (JsonObject promise : verdict.trees("promises")) {
+            for (JsonObject promise : verdict.objects("promises")) {
                 promises.add(promise.text("promise"));
             }
         }
@@ -84,7 +84,7 @@ final class SideBySide {
     }
 
     private static String cell(JsonObject verdict, String promise) throws CompareException {
-        for (JsonObject each : verdict.trees("promises")) {
+        for (JsonObject each : verdict.objects("promises")) {
             if (each.text("promise").equals(promise)) {
                 long checked = each.number("checked");
                 long violations = each.number("violations");

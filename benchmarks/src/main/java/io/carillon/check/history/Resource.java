@@ -41,7 +41,7 @@ public enum Resource {
         this.moreMax = moreMax;
     }
 
-    public String meaning() {
+    public String description() {
         return meaning;
     }
 
@@ -51,7 +51,7 @@ public enum Resource {
     }
 
     /** How much more there may be in the end than before all clients came. */
-    public long moreMax() {
+    public long growthMax() {
         return moreMax;
     }
 }

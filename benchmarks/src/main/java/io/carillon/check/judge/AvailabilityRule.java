@@ -26,7 +26,7 @@ final class AvailabilityRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Asked asked -> all.add(asked.client());
             case Event.Accepted accepted -> {

@@ -25,7 +25,7 @@ final class DrainRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         if (event instanceof Event.Held held) {
             What what = new What(held.node(), held.measure());
             if (held.drained()) {
@@ -38,13 +38,13 @@ final class DrainRule implements Rule {
 
     private void drained(Event.Held held, long before) {
         checked++;
-        if (held.amount() > before + held.measure().moreMax()) {
+        if (held.amount() > before + held.measure().growthMax()) {
             findings.add(
                     "node %d has %,d %s; before all began it had %,d"
                             .formatted(
                                     held.node() + 1,
                                     held.amount(),
-                                    held.measure().meaning(),
+                                    held.measure().description(),
                                     before),
                     Set.of(),
                     Set.of(),

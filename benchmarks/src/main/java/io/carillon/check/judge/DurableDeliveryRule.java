@@ -2,6 +2,7 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.judge.Messages.Message;
+
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +36,7 @@ final class DurableDeliveryRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Asked asked -> {
                 if (asked.durable()) {

@@ -28,7 +28,7 @@ final class ExactlyOnceRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Asked asked -> {
                 if (asked.durable()) {

@@ -12,7 +12,7 @@ final class FaultIntervals {
     private final Map<Integer, Long> open = new HashMap<>();
     private final List<long[]> faults = new ArrayList<>();
 
-    void see(Event event) {
+    void observe(Event event) {
         switch (event) {
             case Event.FaultBegan began -> open.put(began.fault(), began.nanos());
             case Event.FaultEnded ended -> {
@@ -24,7 +24,7 @@ final class FaultIntervals {
     }
 
     /** True if no fault was going on at any time between. */
-    boolean between(long fromNanos, long toNanos) {
+    boolean noneBetween(long fromNanos, long toNanos) {
         return faults.stream().noneMatch(fault -> fault[0] <= toNanos && fault[1] >= fromNanos)
                 && open.values().stream().noneMatch(from -> from <= toNanos);
     }

@@ -61,20 +61,20 @@ public final class Judge {
     /** What some events show, told twice: the second time for the evidence. */
     static Verdict of(Source source) throws IOException {
         Judge judge = new Judge();
-        source.read(judge::see);
+        source.read(judge::observe);
         judge.rules.keySet().forEach(Rule::end);
         judge.recovered.end();
         judge.recoveries.sort(Comparator.comparingInt(Recovery::fault));
         return judge.verdict(source);
     }
 
-    private void see(Event event) {
+    private void observe(Event event) {
         events.merge(event.getClass().getSimpleName(), 1L, Long::sum);
-        messages.see(event);
-        faultIntervals.see(event);
-        timeline.see(event);
-        recovered.see(event);
-        rules.keySet().forEach(rule -> rule.see(event));
+        messages.observe(event);
+        faultIntervals.observe(event);
+        timeline.observe(event);
+        recovered.observe(event);
+        rules.keySet().forEach(rule -> rule.observe(event));
     }
 
     private Verdict verdict(Source source) throws IOException {

@@ -1,12 +1,14 @@
 package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All messages of a history by their numbers, which ascend with the time of sending. One thread.
@@ -56,7 +58,7 @@ final class Messages {
         }
     }
 
-    void see(Event event) {
+    void observe(Event event) {
         switch (event) {
             case Event.Asked asked -> durable.put(asked.connection(), asked.durable());
             case Event.Accepted accepted -> {

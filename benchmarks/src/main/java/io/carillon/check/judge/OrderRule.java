@@ -36,7 +36,7 @@ final class OrderRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Asked asked -> {
                 if (asked.durable()) {

@@ -53,7 +53,7 @@ public final class RecoveryTracker {
         this.told = told;
     }
 
-    public void see(Event event) {
+    public void observe(Event event) {
         nowNanos = event.nanos();
         switch (event) {
             case Event.FaultBegan began -> {
@@ -81,7 +81,7 @@ public final class RecoveryTracker {
                 }
                 Long nanos = sentNanos.remove(acknowledged.message());
                 if (nanos != null) {
-                    waitsNoMore(acknowledged, nanos);
+                    stopWaitingFor(acknowledged, nanos);
                 }
             }
             case Event.Refused refused -> sentNanos.remove(refused.message());
@@ -89,7 +89,7 @@ public final class RecoveryTracker {
                 switch (ended.how()) {
                     case DROPPED, GOODBYE, GOODBYE_UNHEARD -> {
                         publishers.remove(ended.client());
-                        waitsNoMore(ended, Long.MAX_VALUE);
+                        stopWaitingFor(ended, Long.MAX_VALUE);
                     }
                     case CLOSED, SILENT, LEFT_OPEN -> {}
                 }
@@ -104,7 +104,7 @@ public final class RecoveryTracker {
     }
 
     /** A client does not wait for the end of faults that began before that. */
-    private void waitsNoMore(Event.OfClient event, long beforeNanos) {
+    private void stopWaitingFor(Event.OfClient event, long beforeNanos) {
         felt.removeIf(
                 each -> {
                     boolean last =

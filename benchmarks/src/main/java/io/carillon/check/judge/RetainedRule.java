@@ -30,7 +30,7 @@ final class RetainedRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         if (event instanceof Event.RetainedSeen each) {
             seen.computeIfAbsent(each.topic(), _ -> new TreeMap<>()).put(each.node(), each);
         }

@@ -7,7 +7,7 @@ interface Rule {
     /** What is promised, in a line. */
     String promise();
 
-    void see(Event event);
+    void observe(Event event);
 
     /** All has been seen. What was broken goes to the findings that it was made with. */
     void end();

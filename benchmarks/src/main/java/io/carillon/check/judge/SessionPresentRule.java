@@ -33,7 +33,7 @@ final class SessionPresentRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Asked ask -> asked.put(ask.connection(), ask);
             case Event.Accepted accept -> accepted(accept);

@@ -56,7 +56,7 @@ final class SharedDeliveryRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Asked asked -> {
                 if (asked.durable()) {
@@ -115,20 +115,21 @@ final class SharedDeliveryRule implements Rule {
             Event.Delivered second = group.second.get(message.number);
             Event.Delivered first = group.first.get(message.number);
             if (first != null && second != null) {
-                two(group, message, first, second);
+                checkDuplicate(group, message, first, second);
             }
         }
     }
 
     /** QoS 2 never comes twice; another QoS not without a reason. */
-    private void two(Group group, Message message, Event.Delivered first, Event.Delivered second) {
+    private void checkDuplicate(
+            Group group, Message message, Event.Delivered first, Event.Delivered second) {
         boolean once = message.qos == 2 && first.qos() == 2 && second.qos() == 2;
         boolean interrupted =
                 endedNanos.getOrDefault(first.connection(), Long.MAX_VALUE) <= second.nanos();
         boolean isOdd =
                 message.sends == 1
                         && !interrupted
-                        && faultIntervals.between(message.sentNanos, second.nanos());
+                        && faultIntervals.noneBetween(message.sentNanos, second.nanos());
         if (once || isOdd) {
             report(group, message, "two got ", second.nanos());
         }

@@ -34,7 +34,7 @@ final class SingleConnectionRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Accepted accepted -> {
                 checked++;
@@ -93,7 +93,7 @@ final class SingleConnectionRule implements Rule {
     public void end() {
         leftOpen.forEach(
                 (end, newest) -> {
-                    if (faultIntervals.between(newest.nanos(), end.nanos())) {
+                    if (faultIntervals.noneBetween(newest.nanos(), end.nanos())) {
                         findings.add(
                                 "connection %d of %s stayed open after connection %d had been let in"
                                         .formatted(

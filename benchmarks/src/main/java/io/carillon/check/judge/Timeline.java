@@ -2,6 +2,7 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.judge.Messages.Message;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class Timeline {
         this.messages = messages;
     }
 
-    void see(Event event) {
+    void observe(Event event) {
         lastNanos = Math.max(lastNanos, event.nanos());
         switch (event) {
             case Event.Acknowledged acknowledged -> {

@@ -46,7 +46,7 @@ final class TransientDeliveryRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Asked asked -> durable.put(asked.connection(), asked.durable());
             case Event.SubscribeSent sent ->
@@ -115,7 +115,7 @@ final class TransientDeliveryRule implements Rule {
             if (message.isAcknowledged()
                     && message.acknowledgedNanos < listening.toNanos() - MARGIN_NANOS
                     && filters.matches(listening.filter(), message.topic)
-                    && faultIntervals.between(
+                    && faultIntervals.noneBetween(
                             message.sentNanos - MARGIN_NANOS,
                             message.acknowledgedNanos + MARGIN_NANOS)) {
                 checked++;

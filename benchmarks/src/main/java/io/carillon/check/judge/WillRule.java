@@ -64,7 +64,7 @@ final class WillRule implements Rule {
     }
 
     @Override
-    public void see(Event event) {
+    public void observe(Event event) {
         switch (event) {
             case Event.Asked asked -> {
                 if (asked.will()) {
@@ -131,7 +131,7 @@ final class WillRule implements Rule {
         boolean goodbye =
                 ended != null
                         && ended.how() == CloseReason.GOODBYE
-                        && faultIntervals.between(
+                        && faultIntervals.noneBetween(
                                 ended.nanos() - HEARD_NANOS, ended.nanos() + HEARD_NANOS);
         if (goodbye && !tracked.fired.isEmpty()) {
             wrong.add("came after a goodbye");

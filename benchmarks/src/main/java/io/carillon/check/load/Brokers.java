@@ -14,22 +14,22 @@ public final class Brokers {
 
     /** Those, numbered from 0. */
     public Brokers(List<InetSocketAddress> first) {
-        first.forEach(address -> arrive(present.size(), address));
+        first.forEach(address -> add(present.size(), address));
     }
 
     /** From now on clients go there, too. */
-    public void arrive(int number, InetSocketAddress address) {
+    public void add(int number, InetSocketAddress address) {
         addresses.put(number, address);
         present.add(number);
     }
 
     /** From now on none goes there; who is there stays as long as it may. */
-    public void leave(int number) {
+    public void remove(int number) {
         present.removeIf(each -> each == number);
     }
 
     /** Any of those that are present; the first ones never leave. */
-    int any(RandomGenerator random) {
+    int pickRandom(RandomGenerator random) {
         Object[] now = present.toArray();
         return (int) now[random.nextInt(now.length)];
     }

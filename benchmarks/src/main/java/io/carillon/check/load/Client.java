@@ -62,7 +62,7 @@ final class Client implements BrokerConnection.Listener {
         return plan;
     }
 
-    boolean isIn() {
+    boolean isConnected() {
         return current != null && opening == null && subscriptions.granted();
     }
 
@@ -76,18 +76,18 @@ final class Client implements BrokerConnection.Listener {
     }
 
     /** Connects if it is not, and goes on doing so. */
-    void come() {
+    void stayConnected() {
         away = false;
         if (current == null && opening == null) {
-            dial();
+            connect();
         }
     }
 
-    private void dial() {
+    private void connect() {
         BrokerConnection connection =
-                context.open(this, context.brokers().any(random), plan.version());
+                context.open(this, context.brokers().pickRandom(random), plan.version());
         opening = connection;
-        context.in(
+        context.schedule(
                 ACCEPT_MILLIS,
                 () -> {
                     if (connection.equals(opening)) {
@@ -99,17 +99,17 @@ final class Client implements BrokerConnection.Listener {
     /** Connects once more, while it is connected. */
     void move() {
         if (current != null && opening == null) {
-            dial();
+            connect();
         }
     }
 
     /** Says goodbye, and comes back if it is to. */
-    void goodbye(boolean forGood) {
+    void disconnect(boolean forGood) {
         BrokerConnection connection = leave(forGood);
         if (connection != null) {
             connection.send(new Disconnect(ReasonCode.SUCCESS, null));
             endings.put(connection, CloseReason.GOODBYE);
-            context.in(
+            context.schedule(
                     GOODBYE_MILLIS,
                     () -> {
                         if (endings.containsKey(connection)) {
@@ -136,7 +136,7 @@ final class Client implements BrokerConnection.Listener {
         current = null;
         away = true;
         if (!forGood) {
-            context.in(random.nextInt(AWAY_MILLIS_MAX), this::come);
+            context.schedule(random.nextInt(AWAY_MILLIS_MAX), this::stayConnected);
         }
         return connection;
     }
@@ -146,12 +146,12 @@ final class Client implements BrokerConnection.Listener {
         BrokerConnection connection = current;
         if (connection != null) {
             connection.reading(false);
-            context.in(millis, () -> connection.reading(true));
+            context.schedule(millis, () -> connection.reading(true));
         }
     }
 
     /** Takes back one of its subscriptions, or makes it again. */
-    void change() {
+    void toggleSubscription() {
         BrokerConnection connection = current;
         if (connection != null && opening == null) {
             subscriptions.change(connection, random);
@@ -260,7 +260,7 @@ final class Client implements BrokerConnection.Listener {
         subscriptions.begin(connection, resumed);
         if (former != null) {
             exchange.probe(former);
-            context.in(FORMER_MILLIS, () -> end(former, CloseReason.LEFT_OPEN));
+            context.schedule(FORMER_MILLIS, () -> end(former, CloseReason.LEFT_OPEN));
         }
     }
 
@@ -277,13 +277,13 @@ final class Client implements BrokerConnection.Listener {
         opening = wasOpening ? null : opening;
         current = connection.equals(current) ? null : current;
         if (current == null && opening == null && !away) {
-            context.in(random.nextInt(RETRY_MILLIS_MIN, RETRY_MILLIS_MAX), this::retry);
+            context.schedule(random.nextInt(RETRY_MILLIS_MIN, RETRY_MILLIS_MAX), this::retry);
         }
     }
 
     private void retry() {
         if (current == null && opening == null && !away) {
-            dial();
+            connect();
         }
     }
 }

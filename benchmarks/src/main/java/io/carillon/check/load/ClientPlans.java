@@ -62,17 +62,17 @@ public final class ClientPlans {
                     new WantedSubscription(Topics.plainAll(run, group), QoS.EXACTLY_ONCE);
             WantedSubscription once =
                     new WantedSubscription(Topics.plainAll(run, group), QoS.AT_LEAST_ONCE);
-            listener("durable-calm-" + group, group, true, twice, Behaviour.CALM);
-            listener("durable-travels-" + group, group + 1, true, twice, TRAVELLER);
-            listener("durable-slow-" + group, group, true, once, SLOW);
-            listener("durable-fickle-" + group, group + 1, true, twice, FICKLE);
-            listener("transient-calm-" + group, group, false, twice, Behaviour.CALM);
-            listener("transient-travels-" + group, group + 1, false, once, TRAVELLER);
+            addSubscriber("durable-calm-" + group, group, true, twice, Behaviour.CALM);
+            addSubscriber("durable-travels-" + group, group + 1, true, twice, TRAVELLER);
+            addSubscriber("durable-slow-" + group, group, true, once, SLOW);
+            addSubscriber("durable-fickle-" + group, group + 1, true, twice, FICKLE);
+            addSubscriber("transient-calm-" + group, group, false, twice, Behaviour.CALM);
+            addSubscriber("transient-travels-" + group, group + 1, false, once, TRAVELLER);
         }
         for (int i = 0; i < PAIRS; i++) {
             WantedSubscription wanted =
                     new WantedSubscription(Topics.plainAll(run, FIRST_PAIR + i), QoS.EXACTLY_ONCE);
-            listener("sleeper-" + i, i, true, wanted, Behaviour.ASLEEP);
+            addSubscriber("sleeper-" + i, i, true, wanted, Behaviour.ASLEEP);
         }
         if (shares) {
             for (int member = 0; member < 3; member++) {
@@ -82,13 +82,13 @@ public final class ClientPlans {
                                     Topics.shared("crew-" + group, Topics.plainAll(run, group)),
                                     group == 0 ? QoS.EXACTLY_ONCE : QoS.AT_LEAST_ONCE);
                     Behaviour behaviour = member == 0 ? TRAVELLER : Behaviour.CALM;
-                    listener("crew-" + group + "-" + member, member, true, wanted, behaviour);
+                    addSubscriber("crew-" + group + "-" + member, member, true, wanted, behaviour);
                 }
             }
         }
         WantedSubscription wills = new WantedSubscription(Topics.willAll(run), QoS.EXACTLY_ONCE);
-        listener("heir-0", 0, true, wills, Behaviour.CALM);
-        listener("heir-1", 1, true, wills, TRAVELLER);
+        addSubscriber("heir-0", 0, true, wills, Behaviour.CALM);
+        addSubscriber("heir-1", 1, true, wills, TRAVELLER);
     }
 
     private void publishers(double perSecond) {
@@ -98,7 +98,7 @@ public final class ClientPlans {
         for (int i = 0; i < PAIRS; i++) {
             List<String> topic = List.of(Topics.plain(run, FIRST_PAIR + i, 0));
             double half = perSecond / 2 / PAIRS;
-            speaker("partner-" + i, i / 2, i % 2 == 0, topic, false, half, Behaviour.CALM);
+            addPublisher("partner-" + i, i / 2, i % 2 == 0, topic, false, half, Behaviour.CALM);
         }
         for (int i = 0; i < publishers; i++) {
             int group = i % GROUPS;
@@ -108,7 +108,7 @@ public final class ClientPlans {
                             .toList();
             boolean durable = i % 4 != 3;
             Behaviour behaviour = i < GROUPS ? Behaviour.CALM : TRAVELLER;
-            speaker("publisher-" + i, i, durable, topics, false, each, behaviour);
+            addPublisher("publisher-" + i, i, durable, topics, false, each, behaviour);
         }
         for (int i = 0; i < writers; i++) {
             // Each topic has two of the writers, who know nothing of each other.
@@ -119,7 +119,7 @@ public final class ClientPlans {
                             .mapToObj(topic -> Topics.retained(run, topic))
                             .toList();
             Behaviour behaviour = i < 2 ? Behaviour.CALM : TRAVELLER;
-            speaker("writer-" + i, i / 2, true, topics, true, each, behaviour);
+            addPublisher("writer-" + i, i / 2, true, topics, true, each, behaviour);
         }
     }
 
@@ -140,7 +140,7 @@ public final class ClientPlans {
         }
     }
 
-    private void listener(
+    private void addSubscriber(
             String name,
             int version,
             boolean durable,
@@ -159,7 +159,7 @@ public final class ClientPlans {
                         behaviour));
     }
 
-    private void speaker(
+    private void addPublisher(
             String name,
             int version,
             boolean durable,

@@ -51,7 +51,7 @@ public final class Drain implements BrokerConnection.Listener {
     }
 
     /** Takes it all; no client is connected any more. False if that takes too long. */
-    public static boolean all(LoadContext context, List<ClientPlan> plans)
+    public static boolean endAllSessions(LoadContext context, List<ClientPlan> plans)
             throws InterruptedException {
         CompletableFuture<?>[] hands = new CompletableFuture<?>[HANDS];
         for (int hand = 0; hand < HANDS; hand++) {
@@ -99,11 +99,12 @@ public final class Drain implements BrokerConnection.Listener {
     @Override
     public void received(BrokerConnection connection, Packet packet) {
         switch (packet) {
-            case Connack connack when connack.reason() == ReasonCode.SUCCESS -> goOn(connection);
+            case Connack connack when connack.reason() == ReasonCode.SUCCESS ->
+                    sendNext(connection);
             case Connack _ -> connection.close();
             case Puback ack when !ack.reason().isError() -> {
                 retained.remove();
-                goOn(connection);
+                sendNext(connection);
             }
             case Puback _ -> connection.close();
             default -> {}
@@ -111,7 +112,7 @@ public final class Drain implements BrokerConnection.Listener {
     }
 
     /** One retained message at a time, then goodbye. */
-    private void goOn(BrokerConnection connection) {
+    private void sendNext(BrokerConnection connection) {
         if (retained.isEmpty()) {
             ids.remove();
             connection.send(new Disconnect(ReasonCode.SUCCESS, null));
@@ -123,6 +124,6 @@ public final class Drain implements BrokerConnection.Listener {
 
     @Override
     public void closed(BrokerConnection connection) {
-        context.in(RETRY_MILLIS, this::next);
+        context.schedule(RETRY_MILLIS, this::next);
     }
 }

@@ -50,7 +50,7 @@ final class Exchange {
             if (!each.received()) {
                 recordSent(connection, each.message(), each.packet(), true);
             }
-            connection.send(each.again());
+            connection.send(each.retransmission());
         }
     }
 
@@ -121,7 +121,7 @@ final class Exchange {
             case Publish publish -> publish(connection, publish);
             case Puback ack -> answered(connection, ack.packetId(), ack.reason(), true);
             case Pubrec ack -> pubrec(connection, ack);
-            case Pubcomp ack -> inflight.done(ack.packetId());
+            case Pubcomp ack -> inflight.complete(ack.packetId());
             case Pubrel rel -> {
                 inflight.release(rel.packetId());
                 connection.send(new Pubcomp(rel.packetId()));
@@ -164,7 +164,7 @@ final class Exchange {
             recordAcknowledged(connection, outgoing.message());
         }
         if (last || reason.isError()) {
-            inflight.done(packetId);
+            inflight.complete(packetId);
         } else {
             inflight.received(outgoing);
         }
@@ -177,7 +177,8 @@ final class Exchange {
     }
 
     private void publish(BrokerConnection connection, Publish publish) {
-        boolean fresh = publish.qos() != QoS.EXACTLY_ONCE || inflight.take(publish.packetId());
+        boolean fresh =
+                publish.qos() != QoS.EXACTLY_ONCE || inflight.acceptQos2(publish.packetId());
         Payload payload = Payload.of(publish.message().payload(), context.run());
         if (fresh && payload != null) {
             context.countDelivered();

@@ -32,7 +32,7 @@ final class InflightMessages {
      * @param received whether PUBREC has come, so that only PUBREL may follow
      */
     record Outgoing(int message, Publish packet, boolean received) {
-        Packet again() {
+        Packet retransmission() {
             return received
                     ? new Pubrel(packet.packetId(), ReasonCode.SUCCESS)
                     : packet.withDup(true);
@@ -62,7 +62,7 @@ final class InflightMessages {
                 new Outgoing(outgoing.message(), outgoing.packet(), true));
     }
 
-    void done(int packetId) {
+    void complete(int packetId) {
         sending.remove(packetId);
     }
 
@@ -76,7 +76,7 @@ final class InflightMessages {
     }
 
     /** True if the application is to have a QoS 2 message of that identifier. */
-    boolean take(int packetId) {
+    boolean acceptQos2(int packetId) {
         return taken.add(packetId);
     }
 

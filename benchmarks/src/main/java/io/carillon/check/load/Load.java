@@ -31,40 +31,41 @@ public final class Load {
     }
 
     /** Lets all come, those that publish last. False if not all were let in within that time. */
-    public boolean gather(long millisMax) throws InterruptedException {
+    public boolean connectAll(long millisMax) throws InterruptedException {
         begin(Phase.GATHERING);
         boolean listening =
-                gather(client -> !client.plan().wantedSubscriptions().isEmpty(), millisMax);
-        return listening && gather(_ -> true, millisMax);
+                connectAll(client -> !client.plan().wantedSubscriptions().isEmpty(), millisMax);
+        return listening && connectAll(_ -> true, millisMax);
     }
 
-    private boolean gather(Predicate<Client> which, long millisMax) throws InterruptedException {
+    private boolean connectAll(Predicate<Client> which, long millisMax)
+            throws InterruptedException {
         List<Client> some = clients.stream().filter(which).toList();
-        context.loop().execute(() -> some.forEach(Client::come));
-        return await(() -> some.stream().allMatch(Client::isIn), millisMax);
+        context.loop().execute(() -> some.forEach(Client::stayConnected));
+        return await(() -> some.stream().allMatch(Client::isConnected), millisMax);
     }
 
     /** Lets them publish and move. */
-    public void storm() {
+    public void startTraffic() {
         begin(Phase.STORM);
         context.loop()
                 .execute(
                         () -> {
-                            context.mood(true, true);
+                            context.setActivity(true, true);
                             RandomGenerator random = new SplittableRandom(clients.size());
-                            clients.forEach(client -> live(client, random));
+                            clients.forEach(client -> scheduleActions(client, random));
                         });
     }
 
-    private void live(Client client, RandomGenerator random) {
+    private void scheduleActions(Client client, RandomGenerator random) {
         if (client.plan().behaviour().sleeps()) {
-            client.goodbye(true);
+            client.disconnect(true);
         }
-        every(PING_MILLIS, () -> client.ping(SILENT_NANOS_MAX));
-        every(ACTION_INTERVAL_MILLIS, () -> follow(client, random));
+        scheduleEvery(PING_MILLIS, () -> client.ping(SILENT_NANOS_MAX));
+        scheduleEvery(ACTION_INTERVAL_MILLIS, () -> actAtRandom(client, random));
         if (client.plan().publishes()) {
             long period = Math.max(1, Math.round(1_000 / client.plan().perSecond()));
-            every(
+            scheduleEvery(
                     period,
                     () -> {
                         if (context.publishing()) {
@@ -74,11 +75,11 @@ public final class Load {
         }
     }
 
-    private void every(long millis, Runnable task) {
+    private void scheduleEvery(long millis, Runnable task) {
         context.loop().scheduleAtFixedRate(task, millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    private void follow(Client client, RandomGenerator random) {
+    private void actAtRandom(Client client, RandomGenerator random) {
         if (!context.churning()) {
             return;
         }
@@ -87,11 +88,11 @@ public final class Load {
         if ((draw -= behaviour.moves()) < 0) {
             client.move();
         } else if ((draw -= behaviour.goodbyes()) < 0) {
-            client.goodbye(false);
+            client.disconnect(false);
         } else if ((draw -= behaviour.drops()) < 0) {
             client.drop();
         } else if ((draw -= behaviour.changes()) < 0) {
-            client.change();
+            client.toggleSubscription();
         } else if (draw - behaviour.stalls() < 0) {
             client.stall(random.nextInt(STALL_MILLIS_MAX));
         }
@@ -108,8 +109,8 @@ public final class Load {
         context.loop()
                 .execute(
                         () -> {
-                            context.mood(false, false);
-                            clients.forEach(Client::come);
+                            context.setActivity(false, false);
+                            clients.forEach(Client::stayConnected);
                         });
         long[] quiet = {context.nanos(), context.delivered()};
         boolean settled =
@@ -118,7 +119,10 @@ public final class Load {
                             boolean busy =
                                     context.delivered() != quiet[1]
                                             || !clients.stream()
-                                                    .allMatch(each -> each.isIn() && each.isDone());
+                                                    .allMatch(
+                                                            each ->
+                                                                    each.isConnected()
+                                                                            && each.isDone());
                             if (busy) {
                                 quiet[0] = context.nanos();
                                 quiet[1] = context.delivered();
@@ -136,7 +140,7 @@ public final class Load {
         onLoop(
                 () -> {
                     clients.stream()
-                            .filter(client -> !client.isIn() || !client.isDone())
+                            .filter(client -> !client.isConnected() || !client.isDone())
                             .map(client -> client.plan().id())
                             .forEach(waiting::add);
                     return true;
@@ -146,7 +150,7 @@ public final class Load {
 
     /** All say goodbye. */
     public void end() throws InterruptedException {
-        context.loop().execute(() -> clients.forEach(client -> client.goodbye(true)));
+        context.loop().execute(() -> clients.forEach(client -> client.disconnect(true)));
         TimeUnit.SECONDS.sleep(2);
     }
 

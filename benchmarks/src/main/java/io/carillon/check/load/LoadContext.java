@@ -111,12 +111,12 @@ public final class LoadContext implements AutoCloseable {
         return churning;
     }
 
-    void mood(boolean toPublish, boolean toMove) {
+    void setActivity(boolean toPublish, boolean toMove) {
         publishing = toPublish;
         churning = toMove;
     }
 
-    void in(long millis, Runnable task) {
+    void schedule(long millis, Runnable task) {
         loop.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 

@@ -56,7 +56,8 @@ public final class RetainedProbe implements BrokerConnection.Listener {
      *     busy that they come late
      * @return false if one did not answer
      */
-    public static boolean all(LoadContext context, List<ClientPlan> plans, long missingMillisMax)
+    public static boolean queryAllNodes(
+            LoadContext context, List<ClientPlan> plans, long missingMillisMax)
             throws InterruptedException {
         List<RetainedProbe> witnesses =
                 context.brokers().present().stream()
@@ -115,13 +116,13 @@ public final class RetainedProbe implements BrokerConnection.Listener {
     private void awaitQuiet(BrokerConnection connection) {
         long quietMillis = seen.containsValue(-1) ? missingMillisMax : QUIET_MILLIS;
         if (context.nanos() - heardNanos > TimeUnit.MILLISECONDS.toNanos(quietMillis)) {
-            tell(connection);
+            recordSeen(connection);
         } else {
-            context.in(LOOK_EVERY_MILLIS, () -> awaitQuiet(connection));
+            context.schedule(LOOK_EVERY_MILLIS, () -> awaitQuiet(connection));
         }
     }
 
-    private void tell(BrokerConnection connection) {
+    private void recordSeen(BrokerConnection connection) {
         seen.forEach(
                 (topic, message) ->
                         context.record(

@@ -77,14 +77,14 @@ final class Subscriptions {
     }
 
     /** Makes all that it has taken back. */
-    void want(BrokerConnection connection) {
+    void subscribeMissing(BrokerConnection connection) {
         for (WantedSubscription wanted : Set.copyOf(unwanted)) {
             unwanted.remove(wanted);
             subscribe(connection, wanted);
         }
     }
 
-    private int ask(WantedSubscription wanted) {
+    private int registerRequest(WantedSubscription wanted) {
         int id = ++lastId > 65_535 ? FIRST_ID : lastId;
         lastId = id;
         asked.put(id, wanted);
@@ -101,7 +101,7 @@ final class Subscriptions {
                 new SubscriptionOptions(wanted.qos(), false, false, RetainHandling.NEVER);
         connection.send(
                 new Subscribe(
-                        ask(wanted),
+                        registerRequest(wanted),
                         List.of(new Subscribe.Request(wanted.filter(), options)),
                         0,
                         UserProperties.NONE));
@@ -112,7 +112,8 @@ final class Subscriptions {
                 new Event.UnsubscribeSent(
                         context.nanos(), plan.id(), connection.number(), wanted.filter()));
         connection.send(
-                new Unsubscribe(ask(wanted), List.of(wanted.filter()), UserProperties.NONE));
+                new Unsubscribe(
+                        registerRequest(wanted), List.of(wanted.filter()), UserProperties.NONE));
     }
 
     void suback(BrokerConnection connection, Suback suback) {

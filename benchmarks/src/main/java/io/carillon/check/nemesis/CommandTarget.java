@@ -46,35 +46,35 @@ public final class CommandTarget implements FaultTarget {
 
     @Override
     public void cut(List<Link> links) throws CompareException {
-        throw nothing("a network");
+        throw unsupported("a network");
     }
 
     @Override
-    public void hang(int node, boolean hangs) throws CompareException {
-        throw nothing("a disk");
+    public void hangDisk(int node, boolean hangs) throws CompareException {
+        throw unsupported("a disk");
     }
 
     @Override
-    public void fill(int node) throws CompareException {
-        throw nothing("a disk");
+    public void fillDisk(int node) throws CompareException {
+        throw unsupported("a disk");
     }
 
     @Override
     public void failDisk(int node) throws CompareException {
-        throw nothing("a disk");
+        throw unsupported("a disk");
     }
 
     @Override
-    public void mendDisk(int node) throws CompareException {
-        throw nothing("a disk");
+    public void repairDisk(int node) throws CompareException {
+        throw unsupported("a disk");
     }
 
     @Override
     public void loseUnsynced(int node) throws CompareException {
-        throw nothing("a disk");
+        throw unsupported("a disk");
     }
 
-    private static CompareException nothing(String of) {
+    private static CompareException unsupported(String of) {
         return new CompareException("a broker by --command has not " + of + " of its own");
     }
 }

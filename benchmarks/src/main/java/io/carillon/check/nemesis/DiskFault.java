@@ -16,7 +16,7 @@ public enum DiskFault {
         this.meaning = meaning;
     }
 
-    String meaning() {
+    String description() {
         return meaning;
     }
 }

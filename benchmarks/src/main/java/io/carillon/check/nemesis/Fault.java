@@ -52,7 +52,7 @@ public sealed interface Fault {
         @Override
         public String toString() {
             return "the disk of %s %s for %d ms"
-                    .formatted(names(List.of(node)), problem.meaning(), millis);
+                    .formatted(names(List.of(node)), problem.description(), millis);
         }
     }
 

@@ -77,7 +77,7 @@ final class FaultInjector {
             case Fault.BadDisk(int node, DiskFault problem, long millis) ->
                     badDisk(node, problem, millis);
             case Fault.KillWhileHanging(int node, boolean power, long hangsMillis, long millis) -> {
-                target.hang(node, true);
+                target.hangDisk(node, true);
                 sleep(hangsMillis);
                 target.kill(node);
                 if (power) {
@@ -171,7 +171,7 @@ final class FaultInjector {
                 target.awaitReady(node);
             }
             case FULL -> {
-                target.fill(node);
+                target.fillDisk(node);
                 replace(node, millis);
             }
             case FAILS -> {
@@ -182,15 +182,15 @@ final class FaultInjector {
     }
 
     private void hang(int node, long millis) throws CompareException, InterruptedException {
-        target.hang(node, true);
+        target.hangDisk(node, true);
         sleep(millis);
-        target.hang(node, false);
+        target.hangDisk(node, false);
     }
 
     private void replace(int node, long millis) throws CompareException, InterruptedException {
         sleep(millis);
         target.kill(node);
-        target.mendDisk(node);
+        target.repairDisk(node);
         start(List.of(node));
     }
 

@@ -71,7 +71,7 @@ public enum FaultKind {
         PROGRAM;
 
         /** Those that the machine can give without being told more. */
-        public static Set<Requirement> given() {
+        public static Set<Requirement> ofMachine() {
             return EnumSet.complementOf(EnumSet.of(PROGRAM));
         }
 
@@ -92,11 +92,11 @@ public enum FaultKind {
     }
 
     /** As the command line has it. */
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    public String meaning() {
+    public String description() {
         return meaning;
     }
 
@@ -110,11 +110,11 @@ public enum FaultKind {
     }
 
     public static Optional<FaultKind> of(String word) {
-        return Arrays.stream(values()).filter(kind -> kind.word().equals(word)).findFirst();
+        return Arrays.stream(values()).filter(kind -> kind.label().equals(word)).findFirst();
     }
 
-    public static String words() {
-        return Arrays.stream(values()).map(FaultKind::word).collect(Collectors.joining(","));
+    public static String labels() {
+        return Arrays.stream(values()).map(FaultKind::label).collect(Collectors.joining(","));
     }
 
     /** Those that so many nodes can suffer that have these, but for upgrades. */

@@ -28,16 +28,16 @@ public interface FaultTarget {
     void cut(List<Link> links) throws CompareException, InterruptedException;
 
     /** Whether its disk answers. */
-    void hang(int node, boolean hangs) throws CompareException, InterruptedException;
+    void hangDisk(int node, boolean hangs) throws CompareException, InterruptedException;
 
     /** Leaves no room on its disk, until it is mended. */
-    void fill(int node) throws CompareException, InterruptedException;
+    void fillDisk(int node) throws CompareException, InterruptedException;
 
     /** Lets all writes to its disk fail, until it is mended. */
     void failDisk(int node) throws CompareException;
 
     /** Makes the disk of a node that was killed a good one, with what was on it. */
-    void mendDisk(int node) throws CompareException, InterruptedException;
+    void repairDisk(int node) throws CompareException, InterruptedException;
 
     /** Takes from the disk of a node that was killed what was not synced. */
     void loseUnsynced(int node) throws CompareException, InterruptedException;

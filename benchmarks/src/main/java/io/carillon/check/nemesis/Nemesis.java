@@ -44,7 +44,7 @@ public final class Nemesis {
      *
      * @throws CompareException if a node does not come back
      */
-    public void rage(long untilNanos) throws CompareException, InterruptedException {
+    public void runUntil(long untilNanos) throws CompareException, InterruptedException {
         while (true) {
             long gapMillis = schedule.gapMillis();
             if (nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(gapMillis) > untilNanos) {
@@ -94,7 +94,7 @@ public final class Nemesis {
             throws CompareException, InterruptedException {
         TimeUnit.MILLISECONDS.sleep(scheduled.afterMillis());
         Fault fault = scheduled.fault();
-        String kind = scheduled.kind().word();
+        String kind = scheduled.kind().label();
         history.accept(new Event.FaultBegan(nanos.getAsLong(), number, kind, fault.toString()));
         injector.inflict(fault);
         history.accept(new Event.FaultEnded(nanos.getAsLong(), number));

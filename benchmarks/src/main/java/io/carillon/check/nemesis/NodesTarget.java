@@ -82,23 +82,23 @@ public final class NodesTarget implements FaultTarget {
         if (lan == null) {
             throw new CompareException("these nodes have no network of their own: " + nodes);
         }
-        lan.lose(
+        lan.dropPackets(
                 links.stream()
                         .map(link -> new Loss(link.from(), link.to(), link.lostPercent()))
                         .toList());
     }
 
     @Override
-    public void hang(int node, boolean hangs) throws CompareException, InterruptedException {
+    public void hangDisk(int node, boolean hangs) throws CompareException, InterruptedException {
         if (hangs) {
             node(node).disk().hang();
         } else {
-            node(node).disk().goOn();
+            node(node).disk().resume();
         }
     }
 
     @Override
-    public void fill(int node) throws CompareException, InterruptedException {
+    public void fillDisk(int node) throws CompareException, InterruptedException {
         node(node).disk().fill();
     }
 
@@ -108,8 +108,8 @@ public final class NodesTarget implements FaultTarget {
     }
 
     @Override
-    public void mendDisk(int node) throws CompareException, InterruptedException {
-        node(node).disk().mend();
+    public void repairDisk(int node) throws CompareException, InterruptedException {
+        node(node).disk().repair();
     }
 
     @Override
@@ -151,7 +151,7 @@ public final class NodesTarget implements FaultTarget {
         nodes.grow(spares.subList(0, count - before));
         nodes.start();
         for (int number = before; number < count; number++) {
-            brokers.arrive(number, node(number).mqtt());
+            brokers.add(number, node(number).mqtt());
         }
     }
 
@@ -160,12 +160,12 @@ public final class NodesTarget implements FaultTarget {
         Node added = nodes.add(spares.getFirst());
         added.launch();
         added.awaitReady();
-        brokers.arrive(node, added.mqtt());
+        brokers.add(node, added.mqtt());
     }
 
     @Override
     public void leave(int node) throws CompareException, InterruptedException {
-        brokers.leave(node);
+        brokers.remove(node);
         Node leaving = node(node);
         leaving.leave();
         leaving.terminate();

@@ -106,12 +106,12 @@ public final class Schedule {
             return List.of();
         }
         ScheduledFault first = drawFault(0);
-        dealt(first);
+        markScheduled(first);
         if (together && random.nextBoolean() && !kinds.isEmpty()) {
             for (int i = 0; i < DRAWS_MAX; i++) {
                 ScheduledFault second = drawFault(random.nextInt(AFTER_MILLIS_MAX));
                 if (!first.fault().contradicts(second.fault())) {
-                    dealt(second);
+                    markScheduled(second);
                     return List.of(first, second);
                 }
             }
@@ -120,7 +120,7 @@ public final class Schedule {
     }
 
     /** It comes. A node is upgraded once, and one becomes three once. */
-    private void dealt(ScheduledFault scheduled) {
+    private void markScheduled(ScheduledFault scheduled) {
         deck.removeLast();
         if (scheduled.fault() instanceof Fault.Grow) {
             kinds.remove(FaultKind.GROW);
@@ -200,8 +200,8 @@ public final class Schedule {
             case DISK_SLOW -> new Fault.BadDisk(first, DiskFault.SLOW, millis);
             case DISK_FULL -> new Fault.BadDisk(first, DiskFault.FULL, millis);
             case DISK_FAILS -> new Fault.BadDisk(first, DiskFault.FAILS, millis);
-            case HANG_KILL -> hangsAndEnds(first, false, millis);
-            case POWER -> hangsAndEnds(first, true, millis);
+            case HANG_KILL -> killWhileHanging(first, false, millis);
+            case POWER -> killWhileHanging(first, true, millis);
             case CLOCK_AHEAD -> new Fault.WrongClock(first, offMillis(), clockMillis());
             case CLOCK_BEHIND -> new Fault.WrongClock(first, -offMillis(), clockMillis());
             case SCALE -> new Fault.Scale(nodes, millis);
@@ -239,7 +239,7 @@ public final class Schedule {
         return random.nextInt(CLOCK_MILLIS_MIN, PAUSE_MILLIS_MAX);
     }
 
-    private Fault hangsAndEnds(int node, boolean power, long millis) {
+    private Fault killWhileHanging(int node, boolean power, long millis) {
         return new Fault.KillWhileHanging(node, power, random.nextInt(WAIT_MILLIS_MAX), millis);
     }
 

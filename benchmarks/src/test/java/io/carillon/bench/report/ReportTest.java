@@ -2,9 +2,10 @@ package io.carillon.bench.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Test;
+
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 
 final class ReportTest {
 
@@ -35,7 +36,7 @@ final class ReportTest {
     void tellsProgramsMoreThanPeople() {
         Report full =
                 new Report()
-                        .about(Map.of("settings", Map.of("qos", "1")))
+                        .addMetadata(Map.of("settings", Map.of("qos", "1")))
                         .samples(List.of(new Sample(1, "measure", 2, 3, 4, 0.5, 6)))
                         .latencyCurve(List.of(new Latency.Step(50, 7), new Latency.Step(100, 8)));
 

@@ -16,7 +16,7 @@ final class NonMatchingFiltersTest {
     private static final int FILTERS = 1_000;
 
     private final List<List<String>> hands =
-            new NonMatchingFilters("bench/x/", PAIRS).dealt(FILTERS, 7);
+            new NonMatchingFilters("bench/x/", PAIRS).distribute(FILTERS, 7);
     private final List<String> all = hands.stream().flatMap(List::stream).toList();
 
     @Test

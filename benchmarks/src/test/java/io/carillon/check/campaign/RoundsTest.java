@@ -56,7 +56,7 @@ class RoundsTest {
         }
         for (FaultKind kind : FaultKind.all(5, EnumSet.allOf(Requirement.class))) {
             assertTrue(
-                    rounds.stream().anyMatch(round -> round.faults().contains(kind)), kind.word());
+                    rounds.stream().anyMatch(round -> round.faults().contains(kind)), kind.label());
         }
     }
 

@@ -466,7 +466,7 @@ class JudgeTest {
 
     @Test
     void memoryAndDiskMayGrowWithinABound() throws IOException {
-        long most = 1_000 + Resource.HEAP_BYTES.moreMax();
+        long most = 1_000 + Resource.HEAP_BYTES.growthMax();
         HistoryBuilder history =
                 new HistoryBuilder()
                         .holds(0, Resource.HEAP_BYTES, 1_000, false)

@@ -208,12 +208,12 @@ class NemesisTest {
         }
 
         @Override
-        public void hang(int node, boolean hangs) {
+        public void hangDisk(int node, boolean hangs) {
             note("hang " + node + " " + hangs);
         }
 
         @Override
-        public void fill(int node) {
+        public void fillDisk(int node) {
             note("fill " + node);
         }
 
@@ -223,7 +223,7 @@ class NemesisTest {
         }
 
         @Override
-        public void mendDisk(int node) {
+        public void repairDisk(int node) {
             note("mend " + node);
         }
 
