@@ -4,7 +4,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 import java.util.Locale;
 
-/** An option of the command line: what follows it, what it means, and its value when left out. */
+/** An option of {@code carillon-bench}: its value's label, its description and its default. */
 enum Option {
     ADDRESS(
             "HOST:PORT",

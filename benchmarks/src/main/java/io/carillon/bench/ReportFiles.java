@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The files that a report is written to, as the command line says. */
+/** Writes a report to the files that {@code --json} and {@code --picture} name. */
 final class ReportFiles {
     private final Arguments arguments;
     private final String began = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
@@ -57,7 +57,7 @@ final class ReportFiles {
         }
     }
 
-    /** All options that matter, those left out with their standard: no password and no files. */
+    /** All options that matter, those left out with their default: no password and no files. */
     private Map<String, Object> settings() {
         Map<String, Object> settings = new LinkedHashMap<>();
         for (Option option : arguments.command().options()) {

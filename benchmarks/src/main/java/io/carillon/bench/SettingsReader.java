@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns the written values of options into settings, checking each. */
+/** Checks the values of options and turns them into settings. */
 final class SettingsReader {
     private static final int DAY_SECONDS = 86_400;
     private static final int CLIENTS_MAX = 1_000_000;

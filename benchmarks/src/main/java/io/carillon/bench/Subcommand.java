@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** A command of the program: a scenario with the options that it knows. */
+/** A subcommand of {@code carillon-bench}: a scenario with its options and their defaults. */
 enum Subcommand {
     PAIRS("publishers and subscribers in pairs, each on a topic of its own"),
     FAN_OUT("few publishers, many subscribers to one topic"),

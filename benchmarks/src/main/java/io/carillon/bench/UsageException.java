@@ -1,6 +1,8 @@
 package io.carillon.bench;
 
-/** A command line that the program does not understand; the message says what to write instead. */
+/**
+ * An option with a wrong value, or options that conflict. The message says what to write instead.
+ */
 final class UsageException extends Exception {
     private static final long serialVersionUID = 1;
 

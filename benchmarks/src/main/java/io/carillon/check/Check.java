@@ -42,7 +42,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** One run: brokers, clients, faults, quiet, and the verdict. */
+/**
+ * Performs one run: starts brokers and clients, injects faults, waits for quiet, and judges the
+ * history.
+ */
 final class Check {
     private static final int GATHER_MILLIS_MAX = 300_000;
     private static final int PROGRESS_SECONDS = 5;

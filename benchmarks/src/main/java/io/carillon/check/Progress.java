@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A run as who watches it would like to read it, while it goes on. One thread. */
+/** Prints the progress of a run while it goes on. One thread. */
 final class Progress implements Consumer<Event> {
     private static final double NANOS_PER_SECOND = 1e9;
 

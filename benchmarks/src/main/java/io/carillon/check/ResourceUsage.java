@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** What this program's own nodes hold for clients, before a run and once all is drained. */
+/**
+ * Records the resources that this program's own nodes hold, before a run and after it has drained.
+ */
 final class ResourceUsage {
     private static final int LOOK_EVERY_MILLIS = 500;
 
@@ -45,7 +47,7 @@ final class ResourceUsage {
 
     private boolean isDrained(List<Map<Resource, Long>> now) {
         for (int node = 0; node < now.size(); node++) {
-            // Who has come since had nothing.
+            // A node that has joined since had nothing.
             Map<Resource, Long> first = node < before.size() ? before.get(node) : Map.of();
             for (Map.Entry<Resource, Long> each : now.get(node).entrySet()) {
                 Resource measure = each.getKey();

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A folder that a run has for itself, until it ends in whatever way. */
+/** A folder that is locked for one run, until that ends in any way. */
 final class WorkFolder implements AutoCloseable {
     private final FileChannel file;
 

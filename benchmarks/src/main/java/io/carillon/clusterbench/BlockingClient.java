@@ -26,7 +26,7 @@ import java.net.Socket;
 import java.time.InstantSource;
 import java.util.List;
 
-/** A client on a blocking socket, for one question and its answer at a time. One thread. */
+/** A client on a blocking socket, for one request and its response at a time. One thread. */
 final class BlockingClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final long SESSION_EXPIRY_SECONDS = 3_600;

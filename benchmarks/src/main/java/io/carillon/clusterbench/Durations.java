@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** How long something took, several times. One thread. */
+/** The durations of repeated measurements. One thread. */
 final class Durations {
     private static final double NANOS_PER_MILLI = 1e6;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/** The figures, as they come, in two tables: what takes time, and what carries messages. */
+/** Collects the results in two tables: timings and message loads. */
 final class Page {
     private final MarkdownTable times =
             new MarkdownTable(2, "What takes time", "Where", "times", "p50 ms", "p99 ms", "max ms");
@@ -56,7 +56,7 @@ final class Page {
         System.err.println(text);
     }
 
-    /** Whoever waits sees how it goes. */
+    /** Shows the row at once, as progress. */
     private static void logProgress(List<String> row) {
         System.err.println(String.join(" | ", row));
     }

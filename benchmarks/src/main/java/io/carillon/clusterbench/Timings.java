@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** What is timed by itself: forming, taking over, subscribing, failing over, draining. */
+/** Times single operations: cluster formation, takeover, subscribe, failover and drain. */
 final class Timings {
     /** Spread over 16 shards by hash, so that none is without one. */
     private static final int SESSIONS = 96;

@@ -1,4 +1,4 @@
-/** The program {@code cluster}: starts three nodes here and measures what being three costs. */
+/** The program {@code cluster}: measures three local nodes against one. */
 @NullMarked
 package io.carillon.clusterbench;
 

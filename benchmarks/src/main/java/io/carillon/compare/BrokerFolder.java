@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** The folder of one broker: emptied, with its configuration and ports that are free. */
+/** The empty working folder of one broker, with its configuration and free ports. */
 record BrokerFolder(Path path, int port, int tlsPort) {
 
     /** Makes the folder afresh; what an earlier run left there goes. */

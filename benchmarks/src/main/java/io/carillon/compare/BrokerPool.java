@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The brokers that the comparison has started; they stay up from load to load, so that the Java
- * ones are warm. Any thread: the one that ends the program closes them.
+ * The brokers that the comparison has started. They stay up between loads, so that those in Java
+ * are warm. Any thread: the shutdown hook closes them.
  */
 final class BrokerPool implements AutoCloseable {
     /** The kernel counts in steps of 10 ms, so this is two of them. */

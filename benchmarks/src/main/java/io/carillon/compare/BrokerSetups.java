@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How each known broker is configured: without limits of its own making where they can be lifted,
- * without logging of single clients, everything else at its standard.
+ * Configures each known broker: limits are lifted where possible, single clients are not logged,
+ * and everything else keeps its default.
  */
 final class BrokerSetups {
     private static final String MOSQUITTO = "mosquitto.conf";
@@ -34,7 +34,7 @@ final class BrokerSetups {
         this.options = options;
     }
 
-    /** A broker that may be had. */
+    /** Configures one broker, if it is installed. */
     @FunctionalInterface
     private interface BrokerSetup {
         Broker make() throws CompareException, InterruptedException;

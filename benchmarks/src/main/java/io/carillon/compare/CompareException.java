@@ -1,6 +1,6 @@
 package io.carillon.compare;
 
-/** Why something could not be compared; the message says what to do about it. */
+/** A failure that stops a comparison or a check. The message says what to do about it. */
 public final class CompareException extends Exception {
     private static final long serialVersionUID = 1;
 

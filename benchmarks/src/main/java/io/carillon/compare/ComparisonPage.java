@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The page that a comparison leaves: what was run and where, the tables, and what went wrong.
+ * The result page of a comparison: setup, machine, tables and errors.
  *
  * @param missing brokers that could not be had, and why
  */

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The tables of the comparison: one at a glance, and one with everything for each section. */
+/** The tables of the comparison: a summary, and a detailed one for each section. */
 record ComparisonTables(Results results, List<LoadCase> loads) {
     private static final double MIB = 1 << 20;
     private static final Set<Section> GLANCED = Set.of(Section.TRANSIENT);

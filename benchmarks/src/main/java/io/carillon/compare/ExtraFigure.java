@@ -5,7 +5,7 @@ import io.carillon.bench.picture.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A value that only some loads report, worth a word in the table. */
+/** A value that only some loads report. */
 enum ExtraFigure {
     PER_MESSAGE("publishMicrosMean", 1, "%s µs per message"),
     SYNC("diskSyncMicrosP50", 1, "the disk's own sync %s µs"),

@@ -3,7 +3,7 @@ package io.carillon.compare;
 import java.util.Arrays;
 import java.util.List;
 
-/** What several rounds of the same come to. */
+/** Computes the median and the spread of several rounds. */
 final class Medians {
     private Medians() {}
 

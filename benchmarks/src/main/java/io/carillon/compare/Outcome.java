@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * What one run came to.
+ * The result of one run.
  *
  * @param report what the generator reported, or empty if the run failed
  * @param failure why it failed; empty if it did not

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Other programs on this machine. */
+/** Finds and runs other programs on this machine. */
 final class Programs {
     private Programs() {}
 

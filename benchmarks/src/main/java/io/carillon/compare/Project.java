@@ -3,7 +3,7 @@ package io.carillon.compare;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where the project's programs and folders are, from the folder of its benchmarks. */
+/** The paths of the project's programs and folders, relative to its {@code benchmarks} folder. */
 public record Project(Path benchmarks) {
 
     /**

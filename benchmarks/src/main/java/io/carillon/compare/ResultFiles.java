@@ -1,6 +1,7 @@
 package io.carillon.compare;
 
 import io.carillon.bench.report.Json;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The folder that a comparison leaves its results in. */
+/** Writes the results of a comparison to a folder. */
 record ResultFiles(Path folder) {
 
     /** Empties what the comparison before left there. */

@@ -7,7 +7,7 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** All outcomes, and what the rounds of each load and broker come to. One thread. */
+/** All outcomes, with the medians over the rounds of each load and broker. One thread. */
 final class Results {
     static final String CARILLON = "carillon";
 

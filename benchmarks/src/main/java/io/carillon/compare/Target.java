@@ -3,7 +3,7 @@ package io.carillon.compare;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** A broker that runs, as a load sees it. */
+/** A running broker that a load connects to. */
 record Target(String name, String host, int port, OptionalInt tlsPort, OptionalLong pid) {
 
     static Target of(RunningBroker running) {

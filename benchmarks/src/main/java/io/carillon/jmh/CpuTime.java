@@ -1,9 +1,7 @@
 package io.carillon.jmh;
 
 import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
-import java.util.Collection;
-import java.util.List;
+
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -12,10 +10,14 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
+import java.lang.management.ManagementFactory;
+import java.util.Collection;
+import java.util.List;
+
 /**
- * The processor time of the whole process per operation, garbage collector and other threads
- * included: what a busy machine spares where the clock tells little, and what waiting for a disk
- * does not count.
+ * Reports the CPU time of the whole process per operation, including the garbage collector and
+ * other threads. Unlike wall-clock time, it changes little on a busy machine and leaves out waits
+ * for the disk.
  */
 public final class CpuTime implements InternalProfiler {
     static final String NAME = "cpu.norm";

@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A wall clock of a node's own that can be wrong: a library put before the C library's adds to the
- * time what a file says. Time that only goes on (timers, {@code System.nanoTime}) stays right. Any
- * thread.
+ * A wall clock for one node that can be set wrong. A preloaded libfaketime adds an offset that it
+ * reads from a file. Monotonic time (timers, {@code System.nanoTime}) stays right. Any thread.
  */
 public final class Clock {
     private static final String LIBRARY = "faketime/libfaketimeMT.so.1";

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A Java program with a wrong clock, run to see whether all but its clock is right: not every
- * version of the library, on every machine, leaves Java's waits as they are.
+ * Runs a Java program with a wrong clock to check that nothing else is wrong. Some builds of
+ * libfaketime break Java's timed waits.
  */
 public final class ClockTrial {
     private static final long AHEAD_MILLIS = TimeUnit.HOURS.toMillis(3);

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A disk of a node's own that can hang, fail, fill up and lose what was not synced: a file system
- * in a file, which is in another file system in a file. What is done to the outer one is done to
- * the device of the inner one. Takes root and loop devices. One thread.
+ * A disk for one node that can hang, fail, fill up and lose unsynced writes. It is a file system in
+ * a file on a second such file system, which acts as its device. Needs root and loop devices. One
+ * thread.
  */
 public final class Disk implements AutoCloseable {
     static final String OUTER = "device-";

@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -10,8 +11,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
 /**
- * Linux' way to let a file system of the ext4 kind fail at once, without writing what it has in
- * memory. No command of Debian's base system does it.
+ * Shuts an ext4 file system down at once, without writing its cache. No command of Debian's base
+ * system does that.
  */
 final class FileSystemShutdown {
     /** FS_IOC_SHUTDOWN, and its flag that says not to write the journal either. */

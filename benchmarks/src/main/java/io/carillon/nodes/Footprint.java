@@ -9,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** How much memory and disk a node's process has taken. */
+/** Measures the heap and the disk space of a node's process. */
 final class Footprint {
     private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
 

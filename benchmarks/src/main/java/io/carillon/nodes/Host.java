@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Where a node runs.
+ * The place where a node runs.
  *
  * @param address at which all of its listeners are, but for its cluster member's
  * @param member where that listens, with a port

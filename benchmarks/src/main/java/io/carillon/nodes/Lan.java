@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Hosts in network namespaces of their own at a common bridge, which this process is at too.
- * Packets between them can be lost; those from and to this process are not. Takes root. One thread.
+ * A bridge that joins this process and hosts in their own network namespaces. Packets between hosts
+ * can be dropped; those from and to this process are not. Needs root. One thread.
  */
 public final class Lan implements AutoCloseable {
     /** For measurements between networks: used by nobody's (RFC 2544). */

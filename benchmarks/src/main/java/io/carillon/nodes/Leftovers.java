@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Nodes, disks and networks of processes that were killed before they took them away. The name of
- * each tells the number of the process that made it.
+ * Removes the nodes, disks and networks of processes that were killed before they could clean up.
+ * The name of each holds the id of the process that made it.
  */
 public final class Leftovers {
     private static final String STARTED_BY = "-Dcarillon.startedBy=";

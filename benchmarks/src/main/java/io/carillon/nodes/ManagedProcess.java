@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * A program that is started, disturbed and ended again and again; what it says goes to one file.
- * One thread at a time does that, others may wait for it meanwhile.
+ * A program that is started, paused and killed repeatedly, with its output in one file. One thread
+ * at a time controls it; others may wait for it.
  */
 final class ManagedProcess {
     private static final int READY_SECONDS = 300;

@@ -31,7 +31,7 @@ public final class Nodes implements AutoCloseable {
     private final List<Node> all = new CopyOnWriteArrayList<>();
 
     /**
-     * What nodes are like.
+     * The program, folder, facilities and settings of nodes.
      *
      * @param program of the distribution
      * @param folder for data and logs, which is emptied

@@ -1,12 +1,13 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Commands of the system. */
+/** Runs system commands. */
 final class Shell {
     private Shell() {}
 

@@ -1,14 +1,15 @@
 package io.carillon.nodes;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of itself by HTTP.
+ * Reads a node's status over HTTP.
  *
  * @param hostAndPort where it is asked
  */

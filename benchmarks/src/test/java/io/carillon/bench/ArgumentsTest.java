@@ -92,7 +92,7 @@ final class ArgumentsTest {
     }
 
     @Test
-    void aCommandHasItsOwnStandards() throws UsageException {
+    void aCommandHasItsOwnDefaults() throws UsageException {
         assertEquals(1_000, settings("fan-out").subscribers());
         assertEquals(1_000, settings("fan-in").publishers());
         assertEquals(1, settings("offline").qos());

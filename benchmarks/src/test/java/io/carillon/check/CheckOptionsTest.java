@@ -92,7 +92,7 @@ class CheckOptionsTest {
     }
 
     @Test
-    void whoDisturbsBrokersCanTellOfIt() throws CompareException {
+    void anotherProgramCanReportItsFaults() throws CompareException {
         assertEquals("f", parse("--brokers", "127.0.0.1:1", "--faults-from", "f").faultsFrom);
         refused("takes --brokers", "--faults-from", "f");
         refused("takes --brokers", "--brokers", "a:1", "--command", "b", "--faults-from", "f");

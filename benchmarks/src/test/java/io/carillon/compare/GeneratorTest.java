@@ -19,7 +19,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** How the load generator is called, and how its report is read. */
+/** The load generator gets the right command line, and its report is read. */
 final class GeneratorTest {
     private static final LoadCase LOAD =
             LoadCase.timed("pairs-q1", "pairs q1", Section.TRANSIENT, "pairs --qos 1");

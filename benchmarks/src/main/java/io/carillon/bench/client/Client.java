@@ -15,8 +15,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One connection to the broker: says CONNECT, cuts what comes into packets, and collects what goes
- * until the turn ends. All methods run on its loop's thread, but for {@link #ready}.
+ * One connection to the broker. It sends CONNECT, splits incoming bytes into packets, and buffers
+ * writes until the event loop's turn ends. All methods except {@link #ready} run on its loop.
  */
 public abstract class Client extends ChannelInboundHandlerAdapter {
     private static final int OUT_BYTES = 1_024;
@@ -290,7 +290,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
         var _ = context.close();
     }
 
-    /** Notes why it failed: for who waits until it is ready, and for the report. */
+    /** Notes why it failed: for callers that wait until it is ready, and for the report. */
     final void fail(String why) {
         String fault = "client " + identity.clientId() + ": " + why;
         counters.fault(fault);

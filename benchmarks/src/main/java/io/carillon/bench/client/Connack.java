@@ -3,7 +3,7 @@ package io.carillon.bench.client;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The broker's answer to CONNECT, as far as load depends on it.
+ * The fields of a CONNACK that the load depends on.
  *
  * @param code 0 if the broker took the connection
  * @param receiveMaximum how many QoS 1 and 2 messages may wait for their acknowledgement

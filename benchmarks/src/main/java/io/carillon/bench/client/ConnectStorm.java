@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Connects one client after the other on a loop, so many at a time; the oldest are closed when more
- * than some are open. Times how long each takes to its CONNACK. Runs on its loop's thread.
+ * Opens connections on one loop as fast as possible, a fixed number at a time, and times each until
+ * its CONNACK. Closes the oldest when too many are open. Runs on its loop.
  */
 public final class ConnectStorm {
     /** A broker that refuses is not asked again at once. */

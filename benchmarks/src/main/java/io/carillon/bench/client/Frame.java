@@ -2,7 +2,7 @@ package io.carillon.bench.client;
 
 import java.nio.charset.StandardCharsets;
 
-/** A packet being written whose length is known: fixed header first, then the rest by parts. */
+/** Builds a packet of known length: the fixed header first, then field by field. */
 final class Frame {
     private final byte[] bytes;
     private int position;

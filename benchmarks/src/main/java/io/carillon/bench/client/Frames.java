@@ -2,7 +2,7 @@ package io.carillon.bench.client;
 
 import java.util.List;
 
-/** The packets that a connection sends once: made when it needs them. */
+/** Builds the packets that a connection sends rarely. */
 final class Frames {
     /** What a SUBSCRIBE takes besides its filters. */
     static final int SUBSCRIBE_HEAD_BYTES_MAX = 1 + 4 + 2 + 1;

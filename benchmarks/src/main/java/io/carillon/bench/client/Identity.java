@@ -3,7 +3,7 @@ package io.carillon.bench.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client says of itself in CONNECT.
+ * The fields that a client sends in CONNECT.
  *
  * @param sessionExpirySeconds how long the session outlives the connection; for 3.1.1 {@code
  *     cleanStart} alone decides

@@ -3,12 +3,13 @@ package io.carillon.bench.client;
 import io.carillon.bench.report.Counters;
 import io.carillon.bench.report.Latency;
 import io.netty.channel.EventLoop;
+
 import java.util.ArrayDeque;
 
 /**
- * An event loop with what its clients share: counters, latencies, and the list of those that want
- * to write. Whatever a client has to write goes out once, when all sockets that were ready have
- * been read. Only its own thread may use it, but for {@link #events}.
+ * An event loop with the state that its clients share: counters, latencies, and the list of clients
+ * with pending writes. Those are flushed once, after all ready sockets have been read. Only its own
+ * thread may use it, except for {@link #events}.
  */
 public final class LoadLoop {
     private final EventLoop events;

@@ -3,12 +3,13 @@ package io.carillon.bench.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
+
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one buffer that all sockets of a loop are read into, one after the other: large enough for
- * what has come, so that one read takes it all, and allocated once. Who keeps it beyond the read,
- * as a decoder of TLS may, leaves the next read a buffer of its own. For the loop's thread.
+ * The one buffer that all sockets of a loop are read into. It is allocated once and is large enough
+ * for one read to take everything. If a handler retains it, as the TLS decoder may, the next read
+ * gets a new buffer. Used on the loop only.
  */
 final class LoopBuffer extends DefaultMaxMessagesRecvByteBufAllocator {
     private static final int BYTES = 64 << 10;

@@ -3,7 +3,7 @@ package io.carillon.bench.client;
 import io.netty.buffer.ByteBuf;
 
 /**
- * The first bytes of each payload: who sent it, its number, and when. The rest is filling.
+ * The first bytes of each payload: publisher, sequence number and timestamp. The rest is padding.
  *
  * <p>The time is {@link System#nanoTime}, which on Linux runs alike in all processes of a machine:
  * publisher and subscriber may be two of them.

@@ -5,8 +5,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
 /**
- * A PUBLISH with all its bytes made beforehand, but for packet identifier, number and time, which
- * each copy gets. Immutable.
+ * A pre-encoded PUBLISH. Each copy gets its packet identifier, sequence number and timestamp.
+ * Immutable.
  */
 final class PublishFrame {
     private static final int NO_PACKET_ID = -1;

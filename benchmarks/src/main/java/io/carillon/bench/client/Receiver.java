@@ -1,9 +1,12 @@
 package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
+
 import java.util.BitSet;
 
-/** A client that gets messages and acknowledges them; one of QoS 2 counts when it comes first. */
+/**
+ * A client that receives and acknowledges messages. A QoS 2 message counts when it first arrives.
+ */
 abstract class Receiver extends Client {
     /** QoS 2 packet identifiers received and not yet released. */
     private final BitSet unreleased = new BitSet();

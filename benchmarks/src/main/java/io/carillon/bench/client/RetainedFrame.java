@@ -5,8 +5,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
 /**
- * A PUBLISH with the retain flag, made beforehand but for packet identifier and number, which each
- * copy gets in its topic and its payload. Immutable.
+ * A pre-encoded PUBLISH with the retain flag. Each copy gets its packet identifier, and its
+ * sequence number in both topic and payload. Immutable.
  */
 final class RetainedFrame {
     private static final int RETAIN = 1;

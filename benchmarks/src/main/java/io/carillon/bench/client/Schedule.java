@@ -3,9 +3,8 @@ package io.carillon.bench.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When each message of a publisher is due: at a fixed interval, whatever became of those before it.
- * A time that is taken from there, and not from the sending, holds what a message waited because
- * the broker kept earlier ones from leaving.
+ * The due times of a publisher's messages, at a fixed interval. Latency counts from the due time
+ * and not from the send, so it includes the time that a message waited behind earlier ones.
  *
  * @param firstNanos {@link System#nanoTime} at which its first message is due
  * @param intervalNanos from one message to the next

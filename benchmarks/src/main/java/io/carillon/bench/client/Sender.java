@@ -1,6 +1,6 @@
 package io.carillon.bench.client;
 
-/** A client that publishes: has packet identifiers, and takes what the broker answers to them. */
+/** A client that publishes. It allocates packet identifiers and handles the acknowledgements. */
 abstract class Sender extends Client {
     private static final int REFUSED = 0x80;
 

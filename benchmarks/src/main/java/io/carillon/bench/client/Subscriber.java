@@ -8,8 +8,8 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * A client that subscribes to one filter, counts and checks what comes, acknowledges it, and tells
- * the publishers, whose windows it opens.
+ * A client that subscribes to one filter. It counts, checks and acknowledges messages, and notifies
+ * their publishers so that their windows open.
  */
 public final class Subscriber extends Receiver {
     private final String filter;
@@ -50,7 +50,7 @@ public final class Subscriber extends Receiver {
                 new SubscriberDeliveryCheck(publishers.size()));
     }
 
-    /** The same, with a ledger for what it is to receive of those publishers. */
+    /** The same, with a check of what it is to receive of those publishers. */
     public Subscriber(
             LoadLoop loop,
             Identity identity,

@@ -6,12 +6,12 @@ import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * A direction of a chart: where values lie on it and which of them are written.
+ * An axis of a chart: maps values to positions and lists the ticks.
  *
  * @param place of a value between 0 (left, bottom) and 1
  */
 public record Axis(DoubleUnaryOperator place, List<Tick> ticks) {
-    /** A value that is written at the axis. */
+    /** A labelled value on the axis. */
     public record Tick(double value, String words) {}
 
     private static final int STEPS = 4;

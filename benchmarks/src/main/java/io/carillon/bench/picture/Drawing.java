@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** Marks on a sheet without a colour of its own, {@code width} by {@code height} pixels. */
+/** Shapes on a transparent background, {@code width} by {@code height} pixels. */
 public record Drawing(int width, int height, List<Shape> shapes) {
 
     public Drawing {

@@ -8,10 +8,10 @@ import java.util.List;
 
 /** Lines over a common axis, with a frame of grid lines, a title and a legend. */
 public record LineChart(String title, Axis across, Axis up, List<Series> series, List<Band> bands) {
-    /** A named line; its points are values, not places. */
+    /** A named line. Its points are data values, not pixels. */
     public record Series(String name, Palette color, List<Point> points) {}
 
-    /** A stretch of the axis across that is to stand out, behind the lines. */
+    /** A highlighted range of the x axis, drawn behind the lines. */
     public record Band(double from, double to, Palette color) {}
 
     private static final double LEFT = 52;

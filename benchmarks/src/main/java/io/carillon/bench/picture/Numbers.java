@@ -5,7 +5,7 @@ import java.math.MathContext;
 import java.util.Locale;
 import java.util.function.DoubleFunction;
 
-/** Numbers as people read them: about three digits and k, M or G. */
+/** Formats numbers with about three digits and k, M or G. */
 public final class Numbers {
     private static final MathContext THREE_DIGITS = new MathContext(3);
 

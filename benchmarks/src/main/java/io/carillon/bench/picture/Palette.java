@@ -22,7 +22,7 @@ public enum Palette {
         return rgb;
     }
 
-    /** The ink of the series of that number; they repeat after six. */
+    /** The colour of the series of that number; they repeat after six. */
     public static Palette ofSeries(int number) {
         return values()[2 + Math.floorMod(number, values().length - 2)];
     }

@@ -14,7 +14,7 @@ import java.util.List;
 
 import javax.imageio.ImageIO;
 
-/** Drawings as PNG, two pixels for one, on a machine without a screen. */
+/** Writes a drawing as PNG at twice its size. Needs no screen, but a font for text. */
 final class Png {
     private static final int SCALE = 2;
 

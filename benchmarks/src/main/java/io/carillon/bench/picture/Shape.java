@@ -2,10 +2,10 @@ package io.carillon.bench.picture;
 
 import java.util.List;
 
-/** Something on a drawing; lengths are pixels from the upper left corner. */
+/** An element of a drawing. Coordinates are pixels from the upper left corner. */
 public sealed interface Shape {
 
-    /** A place. */
+    /** A pair of coordinates. */
     record Point(double x, double y) {}
 
     /** A line from point to point. */
@@ -14,11 +14,11 @@ public sealed interface Shape {
     /** A filled outline. */
     record Area(List<Point> points, Palette color, double opacity) implements Shape {}
 
-    /** A line of words; {@code x} is its start, middle or end, {@code y} its base line. */
+    /** A line of text. {@code x} is its start, middle or end, {@code y} its baseline. */
     record Label(double x, double y, String words, double size, Anchor anchor, Palette color)
             implements Shape {}
 
-    /** Which part of a label stands at its place. */
+    /** The part of a label that {@code x} refers to. */
     enum Anchor {
         START,
         MIDDLE,

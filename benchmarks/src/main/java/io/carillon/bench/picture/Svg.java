@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Drawings as SVG. */
+/** Writes a drawing as SVG. Text stays text, so no font is needed. */
 final class Svg {
     private Svg() {}
 

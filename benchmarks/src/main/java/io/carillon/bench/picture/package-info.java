@@ -1,7 +1,4 @@
-/**
- * Drawings of figures: charts become marks on a sheet, and a sheet becomes an SVG or a PNG. Knows
- * no MQTT.
- */
+/** Charts: they are laid out as shapes, and shapes are written as SVG or PNG. Knows no MQTT. */
 @NullMarked
 package io.carillon.bench.picture;
 

@@ -1,7 +1,7 @@
 package io.carillon.bench.report;
 
 /**
- * What the clients of one event loop have counted since they began, or the sum over several loops.
+ * The counters of one event loop's clients at one moment, or their sum over several loops.
  *
  * @param sent PUBLISH packets written
  * @param acknowledged PUBACK or PUBCOMP received with a good reason code
@@ -40,7 +40,7 @@ public record CounterSnapshot(
         return sent + acknowledged + refused + delivered;
     }
 
-    /** What was counted since an earlier tally; the time of the last delivery stays. */
+    /** What was counted since an earlier snapshot; the time of the last delivery stays. */
     public CounterSnapshot since(CounterSnapshot earlier) {
         return new CounterSnapshot(
                 sent - earlier.sent,

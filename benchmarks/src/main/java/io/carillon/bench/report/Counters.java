@@ -3,9 +3,8 @@ package io.carillon.bench.report;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counters that one event loop's clients write; see {@link CounterSnapshot} for what each
- * means. Only that loop touches them, so that counting costs one addition: others ask the loop for
- * a {@link #snapshot}.
+ * The counters of one event loop's clients; {@link CounterSnapshot} explains each. Only that loop
+ * touches them, so counting costs one addition. Other threads ask the loop for a {@link #snapshot}.
  */
 public final class Counters {
     public long sent;

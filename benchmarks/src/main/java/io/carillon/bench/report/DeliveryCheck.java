@@ -1,8 +1,8 @@
 package io.carillon.bench.report;
 
 /**
- * The book of one subscriber: the numbers of what it received, and what they tell. One thread.
- * Publishers are named by their place among those that it hears, from 0.
+ * Counts lost, duplicate and reordered messages of one subscriber by their sequence numbers.
+ * Publishers are indexed from 0 among those that it receives from. One thread.
  */
 public sealed interface DeliveryCheck permits SubscriberDeliveryCheck, SharedDeliveryCheck {
     /** Takes the next message as it arrives. */

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the disk itself does: appends of 4 KiB, each synced (fdatasync) before the next. A message
- * that is acknowledged only when it is on the disk can't be faster.
+ * Measures the disk alone: appends of 4 KiB, each synced (fdatasync) before the next. An
+ * acknowledgement that waits for the disk cannot be faster.
  *
  * @param perSecond synced appends
  * @param latency of one

@@ -3,8 +3,8 @@ package io.carillon.bench.report;
 import java.util.Arrays;
 
 /**
- * The numbers 0, 1, 2… of one publisher's messages as the members of a shared group receive them
- * between them, in no order: tells how many did not come, and how many came again. One thread.
+ * Counts lost and duplicate messages of one publisher across the members of a shared group, which
+ * receive its sequence numbers 0, 1, 2… in any order. One thread.
  */
 public final class GroupSequenceTracker {
     /** A bit for each of the numbers from {@link #base} on, at its place modulo the span. */

@@ -1,13 +1,17 @@
 package io.carillon.bench.report;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** Maps, lists, numbers and words as JSON: a line for each value, but what is in a list has one. */
+/**
+ * Writes maps, lists, numbers and strings as JSON. Each value gets a line; an element of a list
+ * stays on one.
+ */
 public final class Json {
     private Json() {}
 

@@ -1,12 +1,15 @@
 package io.carillon.bench.report;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 
-/** Times from publisher to subscriber, to three digits, up to a minute. One thread. */
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A histogram of times from publisher to subscriber, with three digits, up to a minute. One thread.
+ */
 public final class Latency {
     /** One message of so many is timed: reading the clock costs as much as counting. */
     private static final int SAMPLE_EVERY = 16;
@@ -14,7 +17,7 @@ public final class Latency {
     private static final long HIGHEST_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long LOWEST_NANOS = TimeUnit.MICROSECONDS.toNanos(1);
 
-    /** So many percent of the messages did not take longer than so many microseconds. */
+    /** A percentile and its latency in microseconds. */
     public record Step(double percent, double micros) {
         List<Double> json() {
             return List.of(percent, micros);

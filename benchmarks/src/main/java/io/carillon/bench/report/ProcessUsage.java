@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What processes have used so far, as Linux tells it under {@code /proc}.
+ * The CPU time and memory that processes have used so far, read from {@code /proc}.
  *
  * @param cpuMicros user and system time of all threads, to the kernel's 10 ms
  * @param residentBytes memory in use (VmRSS)

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The picture of a run: messages, CPU and memory second by second, and how latencies were spread. A
- * chart without values is left out.
+ * Draws a run: messages, CPU and memory per second, and latency by percentile. A chart without
+ * values is left out.
  */
 public final class RunPicture {
     private static final int COLUMN_WIDTH = 440;

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What happened in about one second of a run.
+ * The figures of about one second of a run.
  *
  * @param atSecond its end, in seconds since the run began
  * @param phase what the run was doing, such as {@code warm-up} or {@code measure}

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The numbers 0, 1, 2… of one publisher's messages as one subscriber receives them: tells which
- * were lost, doubled or out of order. One thread.
+ * Counts lost, duplicate and reordered messages from one publisher to one subscriber, by their
+ * sequence numbers 0, 1, 2… One thread.
  */
 public final class SequenceTracker {
     /**

@@ -3,8 +3,8 @@ package io.carillon.bench.report;
 import java.util.Arrays;
 
 /**
- * The book of one member of a shared group. What reaches it must ascend; whether all came, and each
- * once, only the group knows: its first member tells that for all.
+ * Checks the deliveries to one member of a shared group: its sequence numbers must ascend. Only the
+ * whole group can tell losses and duplicates, so the first member reports those for all.
  */
 public final class SharedDeliveryCheck implements DeliveryCheck {
     private final GroupSequenceTracker[] group;

@@ -2,7 +2,7 @@ package io.carillon.bench.report;
 
 import java.util.Arrays;
 
-/** The book of a subscriber that is to get every message of its publishers. */
+/** Checks the deliveries to a subscriber that must get every message of its publishers. */
 public final class SubscriberDeliveryCheck implements DeliveryCheck {
     private final SequenceTracker[] numberings;
 

@@ -1,4 +1,4 @@
-/** What a run counts, times and checks, and how that is printed. */
+/** Counters, latencies, delivery checks, and the report that is made of them. */
 @NullMarked
 package io.carillon.bench.report;
 

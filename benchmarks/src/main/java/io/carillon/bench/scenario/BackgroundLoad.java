@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * What goes on beside the traffic, at a leisurely pace and on a thread of its own: clients connect
- * and leave, one after the other, and retained messages are set again and again.
+ * A slow load beside the main traffic, on its own thread: clients connect and disconnect one after
+ * another, and retained messages are set repeatedly.
  */
 final class BackgroundLoad {
     private static final int EVERY_MILLIS = 20;

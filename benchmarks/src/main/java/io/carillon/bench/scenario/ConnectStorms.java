@@ -16,7 +16,7 @@ final class ConnectStorms {
     private final AtomicInteger dialled = new AtomicInteger();
     private final List<ConnectStorm> storms;
 
-    /** What has become of the connections so far. */
+    /** The outcomes of the connections so far. */
     record Count(long connected, long failed, int connecting) {
         Count plus(ConnectStorm storm) {
             return new Count(

@@ -4,7 +4,7 @@ import io.carillon.bench.report.Report;
 
 import java.io.IOException;
 
-/** How many connections have come about at a moment, or between two. */
+/** The number of completed connections at one moment, or between two. */
 record Handshakes(Measurement measurement, ConnectStorms.Count count, long full, long resumed) {
 
     static Handshakes now(Run run, ConnectStorms storms) throws IOException {

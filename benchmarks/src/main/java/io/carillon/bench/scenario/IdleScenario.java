@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Connections that stay open and do nothing: what each of them costs the broker in memory. */
+/** Holds idle connections open and measures the broker's memory for each. */
 public final class IdleScenario implements Scenario {
 
     private static final int ANSWERS_SECONDS = 30;

@@ -3,7 +3,7 @@ package io.carillon.bench.scenario;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** The user's wish to end a run early. Any thread. */
+/** The signal to end a run early. Any thread. */
 public final class Interruption {
     private final CountDownLatch latch = new CountDownLatch(1);
 

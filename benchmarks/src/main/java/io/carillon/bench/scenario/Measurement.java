@@ -9,7 +9,7 @@ import io.carillon.bench.report.Sample;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** The state of things at a moment, or what happened between two. */
+/** Counters and resource usage at one moment, or their difference between two. */
 record Measurement(long nanos, CounterSnapshot snapshot, ProcessUsage broker, long ownCpuNanos) {
     /** The state of things now. */
     static Measurement now(Run run) throws IOException {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Filters that match no message of the run, though a broker that looks for them finds out late:
- * they share their first levels with topics that are published to, some by wildcards. Of ten, seven
- * are exact, two have a plus sign and one ends in a number sign. No two are the same.
+ * Generates distinct filters that match no message of the run. They share their first levels with
+ * the published topics, so a broker rejects them late. Of ten, seven are exact, two have a {@code
+ * +} and one ends in {@code #}.
  */
 final class NonMatchingFilters {
     /** What the topics that are published to end with, behind the number of their pair. */

@@ -14,9 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Durable sessions that subscribe and go away; what is published meanwhile is queued for each
- * session of its topic, then they come back and take it. Gives the rate of each and checks that
- * nothing is missing.
+ * Publishes to durable sessions whose clients are offline, then reconnects the clients to drain
+ * their queues. Reports the rate of both steps and checks that nothing is missing.
  */
 public final class OfflineScenario implements Scenario {
 

@@ -1,11 +1,10 @@
 package io.carillon.bench.scenario;
 
 import com.sun.management.OperatingSystemMXBean;
+
 import java.lang.management.ManagementFactory;
 
-/**
- * This program's own CPU time, so that a reader sees when the load and not the broker is the limit.
- */
+/** Reads this program's own CPU time, which shows when the load generator is the bottleneck. */
 final class OwnProcess {
     private static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets time pass, looks after the traffic, and prints a line each second on standard error:
- * standard output is the report's.
+ * Waits through a phase, ticks the traffic, and prints a line each second to standard error.
+ * Standard output is kept for the report.
  */
 final class Progress {
     /** Without any delivery for so long, what has not come will not come. */

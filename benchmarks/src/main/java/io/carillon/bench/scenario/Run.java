@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * What the scenarios share: settings, event loops, and names that no other run uses.
+ * The state that scenarios share: settings, event loops, and names that no other run uses.
  *
  * @param name part of all topics and client ids of this run
  */

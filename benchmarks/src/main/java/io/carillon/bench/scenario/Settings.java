@@ -3,13 +3,15 @@ package io.carillon.bench.scenario;
 import io.carillon.bench.client.Protocol;
 import io.carillon.bench.client.Publisher;
 import io.carillon.bench.transport.TransportSettings;
+
+import org.jspecify.annotations.Nullable;
+
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * What the user asked for; a scenario reads what it needs.
+ * The checked options of a run. A scenario reads those that it needs.
  *
  * @param addresses of the broker or its nodes; clients are spread over them
  * @param apart whether a publisher is at the address after that of its subscriber

@@ -2,7 +2,7 @@ package io.carillon.bench.scenario;
 
 import io.carillon.bench.client.Publisher;
 
-/** Who publishes to whom in the scenarios with connected subscribers. */
+/** The layouts of publishers and subscribers for the scenarios with connected subscribers. */
 final class Topologies {
     private Topologies() {}
 

@@ -6,13 +6,14 @@ import io.carillon.bench.client.Pacer;
 import io.carillon.bench.client.Publisher;
 import io.carillon.bench.client.Schedule;
 import io.carillon.bench.client.Subscriber;
+
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Publishers, and the subscribers that get the messages of those publishers they were made for: all
- * of them, or those that the other members of their shared group do not get.
+ * The publishers and subscribers of a run. A subscriber gets all messages of its publishers, or its
+ * share of them in a shared group.
  */
 record Traffic(Run run, List<Publisher> publishers, List<Subscriber> subscribers) {
 

@@ -14,7 +14,7 @@ import java.util.List;
  * one run may hold several groups; each group's topics begin with its own name.
  */
 final class TrafficBuilder {
-    /** A group's ledger remembers so many windows: a member may lag behind the others. */
+    /** A group's delivery check remembers so many windows: a member may lag behind the others. */
     private static final int WINDOWS_REMEMBERED = 4;
 
     private static final int SPAN_MIN = 1_024;
@@ -64,7 +64,7 @@ final class TrafficBuilder {
 
     /**
      * Each publisher has a topic of its own; the members of each shared group take them between
-     * them. All members of a group have the same loop, which keeps the group's ledger.
+     * them. All members of a group have the same loop, which keeps the group's delivery check.
      */
     TrafficBuilder shared(String name, int qos) {
         Settings settings = run.settings();

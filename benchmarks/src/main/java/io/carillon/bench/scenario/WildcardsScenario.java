@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Pairs beside many filters that match none of their messages: what it takes to load these, and
- * what they cost the traffic.
+ * Runs pairs beside many filters that match none of their messages. Measures the cost of loading
+ * the filters, and their cost to the traffic.
  */
 public final class WildcardsScenario implements Scenario {
 

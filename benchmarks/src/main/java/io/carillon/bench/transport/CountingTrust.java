@@ -9,8 +9,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts whom another trust manager trusts, and counts how often it is asked: a handshake that
- * resumes a session shows no certificate, so that is how many were full, whatever the TLS library.
+ * Delegates to a trust manager and counts its calls. A resumed handshake shows no certificate, so
+ * this is the number of full handshakes with any TLS library.
  */
 final class CountingTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager trust;

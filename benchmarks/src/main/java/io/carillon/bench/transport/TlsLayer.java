@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.LongAdder;
 
 import javax.net.ssl.SSLException;
 
-/** TLS under all clients, by BoringSSL where it loads, else by Java's own engine. Any thread. */
+/**
+ * Creates the clients' TLS handlers, with BoringSSL if it loads and the JDK's engine otherwise. Any
+ * thread.
+ */
 final class TlsLayer {
     private static final int HANDSHAKE_TIMEOUT_SECONDS = 30;
     private static final int SESSIONS_MAX = 20_000;

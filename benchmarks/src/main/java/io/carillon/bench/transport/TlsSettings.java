@@ -1,15 +1,16 @@
 package io.carillon.bench.transport;
 
-import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+import java.nio.file.Path;
+import java.util.List;
+
 /**
- * How clients speak TLS.
+ * The clients' TLS settings.
  *
  * @param protocol as Java names it, for example {@code TLSv1.3}
  * @param groups of key exchange on offer, the preferred one first, as BoringSSL names them; Java's
- *     own engine takes its standard
+ *     own engine takes its default
  * @param ca certificates to trust, as PEM; null for those that Java trusts
  * @param insecure true to trust any broker
  * @param certificate the clients' own, as PEM, or null for none

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.InetSocketAddress;
 
-/** Lays TLS and WebSocket under a client, where they were asked for. Any thread. */
+/** Adds TLS and WebSocket handlers before a client, as configured. Any thread. */
 public final class Transport {
     /** MQTT directly on TCP. */
     public static final Transport PLAIN = new Transport(null, null);

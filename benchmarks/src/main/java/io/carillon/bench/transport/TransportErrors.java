@@ -10,7 +10,7 @@ import java.util.Locale;
 
 import javax.net.ssl.SSLException;
 
-/** Puts into words what goes wrong below MQTT, and what to look at. */
+/** Describes TLS and WebSocket failures and what to check. */
 final class TransportErrors {
     private TransportErrors() {}
 

@@ -1,6 +1,6 @@
 package io.carillon.bench.transport;
 
-/** TLS or WebSocket that cannot be; the message says why and what to look at. */
+/** A TLS or WebSocket failure. The message gives the cause and what to check. */
 public final class TransportException extends Exception {
     private static final long serialVersionUID = 1;
 

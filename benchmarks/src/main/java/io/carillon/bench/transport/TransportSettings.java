@@ -3,7 +3,7 @@ package io.carillon.bench.transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the user wants between TCP and MQTT.
+ * The layers between TCP and MQTT.
  *
  * @param tls null for no TLS
  * @param webSocketPath null for no WebSocket

@@ -18,7 +18,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Decides which brokers are trusted. */
+/** Creates the trust manager that decides which brokers are trusted. */
 final class TrustManagers {
     private TrustManagers() {}
 

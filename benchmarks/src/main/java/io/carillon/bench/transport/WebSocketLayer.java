@@ -12,7 +12,10 @@ import java.net.URISyntaxException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** WebSocket under all clients: the sub-protocol is {@code mqtt}, frames are binary. Any thread. */
+/**
+ * Creates the clients' WebSocket handlers, with the sub-protocol {@code mqtt} and binary frames.
+ * Any thread.
+ */
 final class WebSocketLayer {
     private static final int RESPONSE_BYTES_MAX = 8 << 10;
 

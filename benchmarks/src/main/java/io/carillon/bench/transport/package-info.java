@@ -1,6 +1,6 @@
 /**
- * What lies between TCP and MQTT at the client's end: TLS and WebSocket, and what to say when one
- * of them fails. A plain connection carries none of it.
+ * TLS and WebSocket for the load's clients, with explanations of their failures. A plain connection
+ * uses none of it.
  */
 @NullMarked
 package io.carillon.bench.transport;

@@ -1,16 +1,17 @@
 package io.carillon.check.campaign;
 
 import io.carillon.compare.CompareException;
+
 import java.util.function.LongSupplier;
 
-/** One round after another until the time is up. One thread. */
+/** Runs one round after another until the time is up. One thread. */
 final class Campaign {
     private final Rounds rounds;
     private final Runner runner;
     private final Results results;
     private final LongSupplier nanos;
 
-    /** Who is given the figures after each round. */
+    /** Receives the figures after each round. */
     interface Results {
         void write(Figures figures) throws CompareException;
     }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * What rounds have come to; figures of several machines and days can be added up. Immutable.
+ * The totals of rounds. Figures from several machines and days can be added up. Immutable.
  *
  * @param campaigns that they are from, in words
  * @param wallMillis from the start of nodes to the verdict, of all rounds
@@ -32,7 +32,7 @@ record Figures(
             new Figures(List.of(), 0, 0, Map.of(), 0, Map.of(), Map.of(), Map.of(), List.of());
 
     /**
-     * How long all faults of a kind were felt.
+     * The recovery times of all faults of one kind.
      *
      * @param recoveredMillis from the begin of each until everybody was served again
      * @param missedMillis of those for which that did not come before the next fault or the end,
@@ -56,7 +56,7 @@ record Figures(
     }
 
     /**
-     * What came of a promise.
+     * The checks and violations of one promise.
      *
      * @param checked how often it could have been broken
      * @param violations how often it was

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Figures as JSON, there and back. */
+/** Reads and writes figures as JSON. */
 final class FiguresFile {
     private static final String RECOVERED = "recoveredMillis";
     private static final String MISSED = "missedMillis";

@@ -1,12 +1,11 @@
 package io.carillon.check.campaign;
 
 import io.carillon.check.nemesis.FaultKind;
+
 import java.util.List;
 import java.util.Set;
 
-/**
- * What a round's nodes have for {@code storage.fsync}, and which faults that promises to survive.
- */
+/** The {@code storage.fsync} setting of a round, and the faults that it promises to survive. */
 enum Fsync {
     ALWAYS("always"),
     INTERVAL("200ms"),

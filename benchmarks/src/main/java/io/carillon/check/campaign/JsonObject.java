@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * An object of a JSON document, whose parts are what they are taken for.
+ * A JSON object with type-checked access to its members.
  *
  * @param file that it is from, for messages
  */

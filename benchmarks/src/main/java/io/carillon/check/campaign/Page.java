@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Figures as a page that people read, in Markdown. */
+/** Renders figures as a Markdown page. */
 final class Page {
     private static final double MILLIS_PER_HOUR = 3_600_000;
     private static final double SECONDS_PER_HOUR = 3_600;

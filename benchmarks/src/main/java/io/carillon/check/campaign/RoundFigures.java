@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One round as figures. */
+/** Turns the outcome of one round into figures. */
 final class RoundFigures {
     private RoundFigures() {}
 

@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Runs each round as a process of its own, so that nothing of a round is left to the next one. Of a
- * round in which all was kept nothing stays on the disk. One thread.
+ * Runs each round as its own process, so that nothing carries over to the next. Deletes the files
+ * of a round that kept all promises. One thread.
  */
 final class RoundProcess implements Runner {
     /** For the start of nodes, the end of load, and the verdict, on a machine that is busy. */
@@ -32,7 +32,7 @@ final class RoundProcess implements Runner {
     private @Nullable Process process;
 
     /**
-     * Who has not run any.
+     * Creates a runner.
      *
      * @param checker the program
      * @param work where each round gets a folder

@@ -12,7 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Verdicts on several brokers beside each other, in Markdown: a table for each set of faults. */
+/**
+ * Renders the verdicts on several brokers side by side in Markdown, a table for each set of faults.
+ */
 final class SideBySide {
     private static final String NOT_TRIED = "–";
 

@@ -1,6 +1,6 @@
 package io.carillon.check.history;
 
-/** How a connection ended, as its client saw it. */
+/** The way a connection ended, as its client saw it. */
 public enum CloseReason {
     /** The client said DISCONNECT, and the broker closed it. */
     GOODBYE,

@@ -1,8 +1,9 @@
 package io.carillon.check.history;
 
 /**
- * Something that a client saw or did, or that was done to the brokers. Clients are client ids;
- * connections and messages have a number each, which is theirs alone in the run.
+ * Something that a client saw or did, or a fault. Clients are named by client id; connections and
+ * messages have numbers that are unique in the run. History files hold the names of these records,
+ * so a rename makes old files unreadable.
  */
 public sealed interface Event {
     /** Since the run began, by the clock of the checker's process. */
@@ -104,11 +105,11 @@ public sealed interface Event {
     record WillDelivered(long nanos, String client, int connection, int ofConnection)
             implements OfClient {}
 
-    /** A witness has asked one node for all retained messages and got them; -1 is none. */
+    /** A probe has read all retained messages of one node; -1 is none. */
     record RetainedSeen(long nanos, int node, String topic, int message) implements Event {}
 
     /**
-     * What a node holds.
+     * The amount of a resource that a node holds.
      *
      * @param drained false if no client has come yet, true once all that they had is taken away
      */
@@ -120,7 +121,7 @@ public sealed interface Event {
      *
      * @param fault its number, from 1
      * @param kind in the word of the command line
-     * @param what was done to whom
+     * @param what describes the fault and its nodes
      */
     record FaultBegan(long nanos, int fault, String kind, String what) implements Event {}
 

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Events as lines of words between tabs: the event's name, then its values in their order. */
+/** Converts an event to a tab-separated line and back: its name, then its values in order. */
 final class EventLine {
     private static final Map<String, Kind> KINDS = new HashMap<>();
 
-    /** A record class with its parts, looked up once. */
+    /** A record class with its components, looked up once. */
     private record Kind(Constructor<?> constructor, RecordComponent[] parts) {
         static Kind of(Class<?> type) {
             RecordComponent[] parts = type.getRecordComponents();

@@ -15,8 +15,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A history on disk, compressed lines of text: as long as the disk has room, memory stays as it is.
- * One thread writes; who reads does so after {@link #close}.
+ * A history on disk as compressed lines of text, so memory does not grow with it. One thread
+ * writes; it can be read after {@link #close}.
  */
 public final class HistoryFile implements Consumer<Event>, AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 16;

@@ -1,6 +1,6 @@
 package io.carillon.check.history;
 
-/** Something that a node holds for its clients, or for what they did. */
+/** A resource that a node holds for its clients. */
 public enum Resource {
     CONNECTIONS("open connections", "carillon_connections"),
     CLIENTS("clients that are let in", "carillon_clients_connected"),

@@ -1,4 +1,4 @@
-/** What clients saw and what was done to brokers, event by event, in a file. */
+/** The history of a run: client events and faults, in order, in a file. */
 @NullMarked
 package io.carillon.check.history;
 

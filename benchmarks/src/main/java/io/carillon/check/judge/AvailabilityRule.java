@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Some time after the last fault every client is connected and has its answers. */
+/** Checks that some time after the last fault every client is connected and has its responses. */
 final class AvailabilityRule implements Rule {
     private final Findings findings;
     private final Map<String, Integer> in = new HashMap<>();

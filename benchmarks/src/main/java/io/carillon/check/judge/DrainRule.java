@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Once all sessions have ended, nodes hold no more than before the first one began. */
+/** Checks that nodes hold no more after all sessions have ended than before the first began. */
 final class DrainRule implements Rule {
     private final Findings findings;
     private final Map<What, Long> before = new HashMap<>();

@@ -9,7 +9,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What was acknowledged comes to every durable subscriber whose SUBACK came before it was sent. */
+/**
+ * Checks that an acknowledged message reaches every durable subscriber whose SUBACK came before it
+ * was sent.
+ */
 final class DurableDeliveryRule implements Rule {
     private final Messages messages;
     private final Filters filters;

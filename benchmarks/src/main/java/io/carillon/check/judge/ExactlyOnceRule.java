@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** A QoS 2 message comes once to a session, and a QoS 0 message not twice. */
+/** Checks that a QoS 2 message reaches a session once, and a QoS 0 message at most once. */
 final class ExactlyOnceRule implements Rule {
     private final Messages messages;
     private final Findings findings;

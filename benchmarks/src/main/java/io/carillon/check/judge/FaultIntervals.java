@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** When there were no faults. Tells once all events have been seen. One thread. */
+/** Records when faults were active. Answers once all events have been observed. One thread. */
 final class FaultIntervals {
     private final Map<Integer, Long> open = new HashMap<>();
     private final List<long[]> faults = new ArrayList<>();

@@ -3,7 +3,7 @@ package io.carillon.check.judge;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Whether a topic filter matches a topic; each pair is worked out once. One thread. */
+/** Matches topic filters against topics, and caches each result. One thread. */
 final class Filters {
     private final Map<String, Map<String, Boolean>> known = new HashMap<>();
 

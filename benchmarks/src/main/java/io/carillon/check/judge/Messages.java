@@ -21,7 +21,7 @@ final class Messages {
     private final Map<String, Integer> sessions = new HashMap<>();
     private final Map<Integer, Boolean> durable = new HashMap<>();
 
-    /** A message; what becomes of it changes until all events have been seen. */
+    /** A message. Its state changes until all events have been observed. */
     static final class Message {
         final int number;
         final String publisher;

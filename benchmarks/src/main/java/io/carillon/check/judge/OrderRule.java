@@ -9,7 +9,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Messages of one publisher to one topic at one QoS come in order; repetitions may come again. */
+/**
+ * Checks that the messages of one publisher to one topic at one QoS arrive in order. Redeliveries
+ * are allowed.
+ */
 final class OrderRule implements Rule {
     private final Messages messages;
     private final Findings findings;
@@ -22,7 +25,7 @@ final class OrderRule implements Rule {
 
     private long checked;
 
-    /** What a session got, and the last of each stream. */
+    /** The messages that a session got, and the last of each stream. */
     private record Received(BitSet all, Map<String, Integer> last) {}
 
     OrderRule(Messages messages, Findings findings) {

@@ -1,7 +1,7 @@
 package io.carillon.check.judge;
 
 /**
- * How long a fault was felt.
+ * The recovery time of a fault.
  *
  * @param kind in the word of the command line
  * @param recovered whether all publishers were acknowledged again before the next fault, or the end

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * How long each fault is felt: until every publisher that wants to be there has something
- * acknowledged that it sent since. Told as soon as it is known, so that a run can be watched, too.
- * One thread.
+ * Measures the recovery time of each fault: until every active publisher has an acknowledgement for
+ * a message sent since. Reports each as soon as it is known, so that it also serves a live run. One
+ * thread.
  */
 public final class RecoveryTracker {
     private final Consumer<Recovery> told;

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** In the end all nodes have the same retained messages, and each could be the last one written. */
+/**
+ * Checks that in the end all nodes have the same retained messages, and that each could be the last
+ * one written.
+ */
 final class RetainedRule implements Rule {
     private final Messages messages;
     private final Findings findings;

@@ -2,7 +2,7 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 
-/** A promise, held against a history: sees all events in their order, then decides. One thread. */
+/** Checks one promise against a history: observes all events in order, then decides. One thread. */
 interface Rule {
     /** What is promised, in a line. */
     String promise();

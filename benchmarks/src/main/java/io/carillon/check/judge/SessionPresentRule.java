@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** CONNACK says that a session is there if it is, and that none is if none is. */
+/** Checks that the session-present flag of each CONNACK is right. */
 final class SessionPresentRule implements Rule {
     private final Findings findings;
     private final Map<String, SessionState> sessions = new HashMap<>();
@@ -15,7 +15,7 @@ final class SessionPresentRule implements Rule {
     private final Set<Integer> accepted = new HashSet<>();
     private long checked;
 
-    /** What is known of a client's session. */
+    /** The known state of a client's session. */
     private enum SessionState {
         NONE,
         /** A CONNECT without an answer may have made one. */

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What was acknowledged comes to one member of a group of durable sessions. */
+/** Checks that an acknowledged message reaches one member of a shared group of durable sessions. */
 final class SharedDeliveryRule implements Rule {
     private final Messages messages;
     private final Filters filters;

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * While a client id is in over a connection, nothing that was said since is heard over an earlier
- * one, and that one is closed.
+ * Checks that once a client id is accepted on a new connection, its earlier connection is closed
+ * and carries nothing that was sent since.
  */
 final class SingleConnectionRule implements Rule {
     private final Messages messages;

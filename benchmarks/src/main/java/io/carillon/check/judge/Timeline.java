@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** What happened second by second, and when the faults were. One thread. */
+/** The traffic of each second, and the times of the faults. One thread. */
 public final class Timeline {
     private final Messages messages;
     private final List<Second> seconds = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class Timeline {
             return acknowledgedNanosMax;
         }
 
-        /** From sending to a subscriber, who may have been away meanwhile. */
+        /** From sending to a subscriber, which may have been away meanwhile. */
         public long deliveredNanosMax() {
             return deliveredNanosMax;
         }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * While there are no faults, what is acknowledged also comes to transient subscribers, and what is
- * sent after an UNSUBACK comes to nobody.
+ * Checks that acknowledged messages also reach transient subscribers while there are no faults, and
+ * that nothing sent after an UNSUBACK is delivered.
  */
 final class TransientDeliveryRule implements Rule {
     /** A fault may be felt a bit before it is said to have begun, and after its end. */

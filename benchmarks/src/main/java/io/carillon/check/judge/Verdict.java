@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a history shows.
+ * The result of judging a history.
  *
  * @param events how many there were of each kind
  */
@@ -15,7 +15,7 @@ public record Verdict(
         Timeline timeline) {
 
     /**
-     * About one promise.
+     * The result for one promise.
      *
      * @param checked how often it could have been broken
      * @param violations how often it was

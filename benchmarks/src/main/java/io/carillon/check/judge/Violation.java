@@ -1,10 +1,11 @@
 package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
+
 import java.util.Set;
 
 /**
- * A promise that was broken: in words, and what tells which events show it.
+ * A broken promise: its description, and the keys that select the events that show it.
  *
  * @param clients whose connections and subscriptions matter
  * @param messages all of whose events matter

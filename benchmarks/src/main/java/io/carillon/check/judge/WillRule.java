@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A will comes once to each of its heirs if its connection ended without a goodbye, and otherwise
- * not. Checked and counted by will, however many heirs it has.
+ * Checks that a will reaches each of its subscribers once if its connection ended without a
+ * DISCONNECT, and otherwise never. Each will counts as one check, however many subscribers it has.
  */
 final class WillRule implements Rule {
     /** A goodbye may be lost with the node that heard it, this long after. */

@@ -1,4 +1,4 @@
-/** What users can hold a broker to, one class for each promise, decided from a history. */
+/** The rules that decide from a history whether a broker kept its promises, one class for each. */
 @NullMarked
 package io.carillon.check.judge;
 

@@ -28,7 +28,7 @@ final class BrokerConnection extends ByteToMessageDecoder {
     private @Nullable Channel channel;
     private long heardNanos;
 
-    /** Who hears from it. */
+    /** Receives the events of a connection. */
     interface Listener {
         /** TCP connects; nothing has been said. */
         void opened(BrokerConnection connection);

@@ -7,7 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 
-/** The brokers that clients go to, by number; some may come and leave during a run. Any thread. */
+/**
+ * The brokers that clients connect to, by number. Some may join and leave during a run. Any thread.
+ */
 public final class Brokers {
     private final Map<Integer, InetSocketAddress> addresses = new ConcurrentHashMap<>();
     private final List<Integer> present = new CopyOnWriteArrayList<>();
@@ -23,7 +25,7 @@ public final class Brokers {
         present.add(number);
     }
 
-    /** From now on none goes there; who is there stays as long as it may. */
+    /** No new connections go there; existing ones stay. */
     public void remove(int number) {
         present.removeIf(each -> each == number);
     }

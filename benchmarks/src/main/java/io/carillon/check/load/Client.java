@@ -24,9 +24,8 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * One client id: keeps being connected somewhere, moves, leaves and comes back as its plan says.
- * What it says while connected is in {@link Exchange} and {@link Subscriptions}. On the stage's
- * loop.
+ * The client of one client id. It stays connected, moves, leaves and returns as its plan says.
+ * {@link Exchange} and {@link Subscriptions} handle its packets. Runs on the load's event loop.
  */
 final class Client implements BrokerConnection.Listener {
     private static final long SESSION_EXPIRY_SECONDS = 86_400;
@@ -103,7 +102,7 @@ final class Client implements BrokerConnection.Listener {
         }
     }
 
-    /** Says goodbye, and comes back if it is to. */
+    /** Sends DISCONNECT, and reconnects later unless it is for good. */
     void disconnect(boolean forGood) {
         BrokerConnection connection = leave(forGood);
         if (connection != null) {
@@ -119,7 +118,7 @@ final class Client implements BrokerConnection.Listener {
         }
     }
 
-    /** Closes the connection without a word, and comes back. */
+    /** Closes the connection without DISCONNECT, and reconnects later. */
     void drop() {
         BrokerConnection connection = leave(false);
         if (connection != null) {

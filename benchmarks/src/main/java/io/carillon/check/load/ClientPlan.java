@@ -6,7 +6,7 @@ import io.carillon.mqtt.packet.QoS;
 import java.util.List;
 
 /**
- * What one client is.
+ * The settings and behaviour of one client.
  *
  * @param durable whether its session outlives its connections
  * @param wantedSubscriptions its subscriptions; no two of them match the same topic
@@ -30,7 +30,7 @@ public record ClientPlan(
     public record WantedSubscription(String filter, QoS qos) {}
 
     /**
-     * How often it does what, times a minute.
+     * The rates of a client's random actions, per minute.
      *
      * @param moves connects elsewhere under its client id, while the last connection is open
      * @param goodbyes says DISCONNECT and comes back later

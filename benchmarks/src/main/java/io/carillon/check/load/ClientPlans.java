@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Who takes part: a small crowd in which every kind of client meets every other. Client ids tell
- * what they are.
+ * Plans the clients of a run: a small set in which every kind of client meets every other. A client
+ * id tells its kind.
  */
 public final class ClientPlans {
     private static final int GROUPS = 3;
     private static final int TOPICS = 4;
 
-    /** The group of topics that mortals write to, and nobody reads. */
+    /** The group of topics that clients with a will write to; it has no subscriber. */
     private static final int UNHEARD = GROUPS;
 
     /**
@@ -111,7 +111,7 @@ public final class ClientPlans {
             addPublisher("publisher-" + i, i, durable, topics, false, each, behaviour);
         }
         for (int i = 0; i < writers; i++) {
-            // Each topic has two of the writers, who know nothing of each other.
+            // Each topic has two of the writers, which know nothing of each other.
             int half = i % 2;
             List<String> topics =
                     IntStream.range(0, RETAINED_TOPICS)

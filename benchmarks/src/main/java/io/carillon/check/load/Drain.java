@@ -23,9 +23,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /**
- * Takes from the brokers what a run has left there: deletes its retained messages, and comes once
- * more under each client id, with a clean start and a session that ends with its connection. On the
- * stage's loop.
+ * Removes what a run has left on the brokers. It deletes the retained messages, and connects once
+ * more under each client id with a clean start and no session expiry. Runs on the load's event
+ * loop.
  */
 public final class Drain implements BrokerConnection.Listener {
     private static final int PATIENCE_SECONDS = 120;

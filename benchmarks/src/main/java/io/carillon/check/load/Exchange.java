@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.random.RandomGenerator;
 
-/** The messages of one client both ways, as the standard obliges it. On the stage's loop. */
+/**
+ * Sends and receives the messages of one client as MQTT requires. Runs on the load's event loop.
+ */
 final class Exchange {
     /** How many messages a broker may have on the way to a client that tells it (MQTT 5). */
     static final int RECEIVE_MAX = 50;

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A session as the standard has the client keep it: what it has sent and is not done with, and
- * which QoS 2 messages it has taken and not released. Never more than 65,535 of each.
+ * The session state that MQTT has a client keep: unacknowledged outgoing messages, and incoming QoS
+ * 2 messages that are not yet released. At most 65,535 of each.
  */
 final class InflightMessages {
     /** Packet identifiers above are for SUBSCRIBE and UNSUBSCRIBE. */
@@ -27,7 +27,7 @@ final class InflightMessages {
     private int lastId;
 
     /**
-     * A message that is not done with.
+     * A message whose exchange is not complete.
      *
      * @param received whether PUBREC has come, so that only PUBREL may follow
      */

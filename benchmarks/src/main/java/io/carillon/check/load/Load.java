@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** All clients of a run, through its phases. Called by the thread of the run. */
+/** Takes all clients of a run through its phases. Called by the run's thread. */
 public final class Load {
     private static final int LOOK_EVERY_MILLIS = 100;
     private static final int ACTION_INTERVAL_MILLIS = 250;
@@ -30,7 +30,7 @@ public final class Load {
         plans.forEach(plan -> clients.add(new Client(plan, context, random.split())));
     }
 
-    /** Lets all come, those that publish last. False if not all were let in within that time. */
+    /** Connects all clients, subscribers first. False if not all were accepted in time. */
     public boolean connectAll(long millisMax) throws InterruptedException {
         begin(Phase.GATHERING);
         boolean listening =
@@ -45,7 +45,7 @@ public final class Load {
         return await(() -> some.stream().allMatch(Client::isConnected), millisMax);
     }
 
-    /** Lets them publish and move. */
+    /** Starts publishing and random actions. */
     public void startTraffic() {
         begin(Phase.STORM);
         context.loop()
@@ -99,10 +99,10 @@ public final class Load {
     }
 
     /**
-     * Wakes who sleeps, lets them publish and move no more, and waits until all are in, are done
-     * with what they have sent, and get nothing any more.
+     * Reconnects offline clients and stops publishing and random actions. Waits until all are
+     * connected, have their acknowledgements, and receive nothing more.
      *
-     * @return false if that takes longer; who waits for what is told by {@link #waiting}
+     * @return false if that takes longer; {@link #waiting} names the clients that are late
      */
     public boolean settle(long millisMax) throws InterruptedException {
         begin(Phase.SETTLING);
@@ -134,7 +134,7 @@ public final class Load {
         return settled;
     }
 
-    /** Who is not in or not done. */
+    /** The clients that are not connected or wait for an acknowledgement. */
     public List<String> waiting() {
         List<String> waiting = new ArrayList<>();
         onLoop(
@@ -148,7 +148,7 @@ public final class Load {
         return waiting;
     }
 
-    /** All say goodbye. */
+    /** Disconnects all clients. */
     public void end() throws InterruptedException {
         context.loop().execute(() -> clients.forEach(client -> client.disconnect(true)));
         TimeUnit.SECONDS.sleep(2);

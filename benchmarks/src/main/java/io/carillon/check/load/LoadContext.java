@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * What all clients of a run share: one event loop, which all of them live on, the brokers, the
- * numbers, and the history. Counters may be read by any thread, the rest belongs to the loop.
+ * The state that all clients of a run share: their one event loop, the brokers, counters and the
+ * history. Any thread may read the counters; the rest belongs to the loop.
  */
 public final class LoadContext implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 3_000;
@@ -37,7 +37,7 @@ public final class LoadContext implements AutoCloseable {
     private final AtomicLong delivered = new AtomicLong();
 
     /**
-     * A stage nobody is on.
+     * Creates a context without clients.
      *
      * @param run what tells its topics, client ids and payloads from those of other runs
      * @param expiryMillis after which a message with an expiry is no longer wanted, which is longer
@@ -106,7 +106,7 @@ public final class LoadContext implements AutoCloseable {
         return publishing;
     }
 
-    /** True while clients follow their habits. */
+    /** True while clients take their random actions. */
     boolean churning() {
         return churning;
     }

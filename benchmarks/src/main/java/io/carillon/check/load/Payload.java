@@ -1,10 +1,11 @@
 package io.carillon.check.load;
 
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
+import java.nio.charset.StandardCharsets;
+
 /**
- * What is in a message: a text that names the run and a number.
+ * The content of a message: a text with the run's name and a number.
  *
  * @param will whether the number is that of a connection whose will it is, and not a message's
  */

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** The subscriptions of one client: which the broker has granted, which are asked for. */
+/** The subscriptions of one client, granted and pending. */
 final class Subscriptions {
     /** Two identifiers above those of messages, in turn. */
     private static final int FIRST_ID = InflightMessages.MESSAGE_ID_MAX + 10;

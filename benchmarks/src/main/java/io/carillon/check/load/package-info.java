@@ -1,4 +1,4 @@
-/** Clients that keep to the standard whatever becomes of the brokers, and record what they see. */
+/** Clients that follow MQTT whatever happens to the brokers, and record what they see. */
 @NullMarked
 package io.carillon.check.load;
 

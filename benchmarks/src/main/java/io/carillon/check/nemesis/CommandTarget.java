@@ -6,7 +6,7 @@ import io.carillon.nodes.CommandNode;
 
 import java.util.List;
 
-/** A broker of any kind that this program starts by its user's command: it is node 0, and alone. */
+/** Applies faults to any broker that {@code --command} starts. It is node 0, and the only one. */
 public final class CommandTarget implements FaultTarget {
     private final CommandNode broker;
 

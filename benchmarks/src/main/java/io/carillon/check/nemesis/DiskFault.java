@@ -1,6 +1,6 @@
 package io.carillon.check.nemesis;
 
-/** What can be wrong with a disk. */
+/** A way in which a disk misbehaves. */
 public enum DiskFault {
     HANGS("hangs"),
     /** It hangs most of the time, in short pieces. */

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Faults that another program inflicts and tells of, a line each: {@code begin NUMBER KIND WHAT}
- * when it begins, {@code end NUMBER} when all is well again.
+ * Reads the faults that another program injects and reports, a line each: {@code begin NUMBER KIND
+ * WHAT} when one begins, {@code end NUMBER} when it is over.
  */
 public final class ExternalFaults {
     private static final Pattern BEGIN = Pattern.compile("begin (\\d{1,9}) (\\S+) (.+)");

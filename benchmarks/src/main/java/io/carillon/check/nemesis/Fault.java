@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Something bad that happens to nodes, which are numbered from 0, and how long it lasts. */
+/** A fault with its duration and the nodes that it hits, numbered from 0. */
 public sealed interface Fault {
 
     /** SIGKILL of all of them at once; they start again after that time. */
@@ -150,7 +150,7 @@ public sealed interface Fault {
     }
 
     /**
-     * What a node has stored is copied; after that time it is ended, and started again on the copy.
+     * A node's data is copied; after that time it is ended, and started again on the copy.
      *
      * @param millis how long it is down
      */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Inflicts faults and makes each good again: it is over once the nodes concerned are ready. A
- * thread for each of several faults that come together and don't contradict each other.
+ * Injects faults and undoes them; a fault is over once its nodes are ready. Concurrent faults do
+ * not conflict, and each has its own thread.
  */
 final class FaultInjector {
     /** A slow disk: so long it does not answer, then so long it does. */

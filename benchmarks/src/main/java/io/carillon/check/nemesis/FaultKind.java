@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The faults that can be asked for, by the words of the command line. */
+/** The kinds of faults that {@code --faults} takes. */
 public enum FaultKind {
     KILL(1, Requirement.NOTHING, "kill -9 of a node"),
     PAUSE(1, Requirement.NOTHING, "SIGSTOP, later SIGCONT"),
@@ -58,7 +58,7 @@ public enum FaultKind {
             3, Requirement.NOTHING, "a node is restarted with another setting, later with its own"),
     GROW(1, Requirement.NOTHING, "the one node there is becomes the first of three, once");
 
-    /** What the nodes must have for it. */
+    /** A facility that the nodes need for a fault. */
     public enum Requirement {
         NOTHING,
         /** Network namespaces. */

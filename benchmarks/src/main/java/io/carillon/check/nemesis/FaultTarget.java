@@ -6,8 +6,8 @@ import io.carillon.compare.CompareException;
 import java.util.List;
 
 /**
- * The brokers as who disturbs them has them; nodes are numbered from 0. What is done to one node is
- * done by one thread, but for {@link #awaitReady} and {@link #setClock}.
+ * The operations that faults apply to brokers, which are numbered from 0. One thread at a time acts
+ * on a node, except for {@link #awaitReady} and {@link #setClock}.
  */
 public interface FaultTarget {
     void kill(int node) throws CompareException, InterruptedException;

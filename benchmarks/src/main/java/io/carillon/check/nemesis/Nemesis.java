@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Inflicts the faults of a schedule: what comes next begins once all is well after what came
- * before. Called by one thread; each fault has one of its own while it lasts.
+ * Injects the faults of a schedule. The next begins once the nodes have recovered from the last.
+ * Called by one thread; each fault has its own while it lasts.
  */
 public final class Nemesis {
     private final FaultInjector injector;

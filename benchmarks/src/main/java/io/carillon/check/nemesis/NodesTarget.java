@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Nodes that this program has started. */
+/** Applies faults to the nodes that this program has started. */
 public final class NodesTarget implements FaultTarget {
     private final Nodes nodes;
     private final @Nullable Lan lan;

@@ -12,8 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Faults one after another or two at a time, all drawn from a seed: the same seed, the same faults.
- * One thread.
+ * Draws faults from a seed, one or two at a time. The same seed gives the same faults. One thread.
  */
 public final class Schedule {
     private static final int MILLIS_MIN = 1_500;

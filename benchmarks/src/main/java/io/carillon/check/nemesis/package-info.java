@@ -1,4 +1,4 @@
-/** Faults, a schedule of them drawn from a seed, and who inflicts them. */
+/** Faults, their schedule drawn from a seed, and their injection. */
 @NullMarked
 package io.carillon.check.nemesis;
 

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The verdict for programs. */
+/** Renders the verdict as JSON. */
 public final class JsonReport {
     private static final double NANOS_PER_MILLI = 1e6;
 

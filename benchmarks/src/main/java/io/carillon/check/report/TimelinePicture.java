@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** The run as a picture: messages and latencies second by second, and faults behind them. */
+/** Draws a run: messages and latencies per second, with the faults behind them. */
 public final class TimelinePicture {
     private static final int WIDTH = 1_100;
     private static final int ROW_HEIGHT = 220;

@@ -1,4 +1,4 @@
-/** The verdict in words, as JSON and as a picture. */
+/** The verdict as text, as JSON and as a picture. */
 @NullMarked
 package io.carillon.check.report;
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.stream.LongStream;
 
-/** What the members of a shared group receive between them is each message once. */
+/** The members of a shared group together receive each message once. */
 final class SharedDeliveryCheckTest {
     private static final int SPAN = 128;
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A history written by hand; every event comes a second after the one before. */
+/** Builds a history for a test. Every event comes a second after the one before. */
 final class HistoryBuilder {
     private final List<Event> events = new ArrayList<>();
 

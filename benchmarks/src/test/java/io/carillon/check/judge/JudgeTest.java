@@ -111,7 +111,7 @@ class JudgeTest {
         times(0, repeated, "P4");
     }
 
-    /** The first time it was for nobody; who subscribed since has the repetition only. */
+    /** The first time it was for nobody; a later subscriber has the repetition only. */
     @Test
     void aRepetitionIsNotOutOfOrderForWhoSubscribedSince() throws IOException {
         HistoryBuilder since =
@@ -231,7 +231,7 @@ class JudgeTest {
         }
     }
 
-    /** An heir on connection 1, a mortal on connection 2. */
+    /** A subscriber to wills on connection 1, a client with a will on connection 2. */
     private static HistoryBuilder mortal() {
         return new HistoryBuilder()
                 .connects("heir", 1)
@@ -248,7 +248,7 @@ class JudgeTest {
         times(1, dropped.getsWill("heir", 1, 2), "P7");
     }
 
-    /** A will has as many heirs as there are, and is one will. */
+    /** A will counts once, however many subscribers it has. */
     @Test
     void aWillThatWentWrongWithTwoHeirsIsOneViolation() throws IOException {
         HistoryBuilder history =

@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** What faults do to a site that writes it down. */
+/** Faults are applied to a target that records each call. */
 class NemesisTest {
     private final Notes target = new Notes();
     private final FaultInjector injector = new FaultInjector(target);
