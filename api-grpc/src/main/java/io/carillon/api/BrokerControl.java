@@ -5,9 +5,9 @@ import io.carillon.api.between.NodeQuestion;
 import java.util.List;
 
 /**
- * What the admin API needs of a broker: the nodes, and an answer of each. Who gives the answers of
- * the whole cluster asks all nodes and puts the parts together. Calls block; they are made on
- * virtual threads.
+ * The port through which the admin API reaches a broker: the nodes, and an answer of each. Who
+ * gives the answers of the whole cluster asks all nodes and puts the parts together. Calls block;
+ * they are made on virtual threads.
  */
 public interface BrokerControl {
     /** The name of this node. */

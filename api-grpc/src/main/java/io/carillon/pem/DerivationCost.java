@@ -14,8 +14,8 @@ import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What it costs to make the key that a private key is encrypted with out of its password: the file
- * says how much. Source: RFC 8018, A; RFC 7914, 7; RFC 7292, B and C.
+ * Bounds the cost of deriving a private key's encryption key from its password: the file says how
+ * much. Source: RFC 8018, A; RFC 7914, 7; RFC 7292, B and C.
  */
 final class DerivationCost {
     /** Some seconds. OpenSSL writes 2,048 rounds unless it is told otherwise. */

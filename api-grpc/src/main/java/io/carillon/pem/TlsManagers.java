@@ -11,7 +11,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** What was read, in the form that Java's TLS takes. */
+/** Turns certificates and keys into the form that Java's TLS takes. */
 public final class TlsManagers {
     private TlsManagers() {}
 

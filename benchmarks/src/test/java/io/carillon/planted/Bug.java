@@ -46,7 +46,7 @@ public enum Bug {
      * Which QoS 2 messages a session is receiving is known only to the leader that took them: what
      * the replicas get, and what is stored, has the number of the last one alone.
      */
-    QOS2_NOT_REPLICATED("io.carillon.shard.StateWriter", "apply") {
+    QOS2_NOT_REPLICATED("io.carillon.shard.store.StateWriter", "apply") {
         @Override
         CodeTransform change() {
             // What stands for a packet identifier; 0 is where the number is kept.
@@ -66,10 +66,10 @@ public enum Bug {
     },
 
     /** One of two retained messages is acknowledged and forgotten. */
-    RETAINED_WRITE_LOST("io.carillon.shard.Retaining", "retain") {
+    RETAINED_WRITE_LOST("io.carillon.shard.retained.RetainedStore", "retain") {
         @Override
         CodeTransform change() {
-            ClassDesc receipt = ClassDesc.of("io.carillon.shard.Receipt");
+            ClassDesc receipt = ClassDesc.of("io.carillon.shard.api.Receipt");
             MethodTypeDesc done = MethodTypeDesc.of(ConstantDescs.CD_void, receipt, REASON);
             return before(
                     sometimes(
@@ -83,7 +83,7 @@ public enum Bug {
     },
 
     /** Every second will is forgotten when it is due. */
-    WILL_FORGOTTEN("io.carillon.shard.Wills", "publish") {
+    WILL_FORGOTTEN("io.carillon.shard.will.Wills", "publish") {
         @Override
         CodeTransform change() {
             ClassDesc row = ClassDesc.of("io.carillon.record.SessionRow");
@@ -95,7 +95,7 @@ public enum Bug {
                                     code.aload(0)
                                             .aload(1)
                                             .invokevirtual(
-                                                    ClassDesc.of("io.carillon.shard.Wills"),
+                                                    ClassDesc.of("io.carillon.shard.will.Wills"),
                                                     "forget",
                                                     forget)
                                             .return_()));
@@ -103,7 +103,7 @@ public enum Bug {
     },
 
     /** A connection whose client id is taken over is not told, and stays: nobody waits for it. */
-    TAKEOVER_WITHOUT_FENCING("io.carillon.shard.Attachments", "takeOver") {
+    TAKEOVER_WITHOUT_FENCING("io.carillon.shard.lifecycle.Attachments", "takeOver") {
         @Override
         CodeTransform change() {
             return instead(code -> code.return_());
@@ -111,7 +111,8 @@ public enum Bug {
     };
 
     private static final ClassDesc REASON = ClassDesc.of("io.carillon.mqtt.packet.ReasonCode");
-    private static final ClassDesc OWNER_OF_RETAINED = ClassDesc.of("io.carillon.shard.Retaining");
+    private static final ClassDesc OWNER_OF_RETAINED =
+            ClassDesc.of("io.carillon.shard.retained.RetainedStore");
 
     private final String className;
     private final String method;

@@ -4,8 +4,8 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 
 /**
- * Which addresses count as one where clients are counted by address: of IPv6 all that begin with
- * the same bits, since each customer of a provider has a network of them.
+ * Groups the addresses that count as one for limits by address: of IPv6 all that begin with the
+ * same bits, since each customer of a provider has a network of them.
  *
  * @param ipv6PrefixLength 64 is the least that a customer gets; 128 counts each address by itself
  */

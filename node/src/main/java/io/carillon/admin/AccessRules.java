@@ -15,13 +15,13 @@ import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.net.Permission;
+import io.carillon.net.publish.PublishPermission;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * What clients may do at this node.
+ * Checks and reloads this node's access rules.
  *
  * @param file of the rules; empty if everybody may do everything
  */
@@ -66,7 +66,7 @@ public record AccessRules(String node, Access access, Optional<AclFile> file) {
             throws Refused {
         return switch (asked.getAction()) {
             case PUBLISH ->
-                    Permission.whyPublish(
+                    PublishPermission.whyPublish(
                             access, identity, Topic.of(asked.getTopic()), qos, asked.getRetain());
             case SUBSCRIBE -> access.whySubscribe(identity, TopicFilter.of(asked.getTopic()), qos);
             case ACTION_UNSPECIFIED, UNRECOGNIZED ->

@@ -18,7 +18,7 @@ public final class Answers {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.admin");
 
     private final NodeFacts facts;
-    private final Steering steering;
+    private final ClusterAdmin steering;
     private final Maintenance maintenance;
     private final ClientAnswers clients;
     private final MessageAnswers messages;
@@ -30,7 +30,7 @@ public final class Answers {
 
     public Answers(
             NodeFacts facts,
-            Steering steering,
+            ClusterAdmin steering,
             Maintenance maintenance,
             ClientAnswers clients,
             MessageAnswers messages,

@@ -17,7 +17,7 @@ public record BridgeAnswers(String node, Map<String, BridgeState> bridges) {
     }
 
     private Bridge describe(String name, BridgeState state) {
-        BridgeState.Standing standing = state.standing();
+        BridgeState.Status standing = state.standing();
         Bridge.Builder bridge =
                 Bridge.newBuilder().setName(name).setClientId(Bridges.sessionId(name));
         if (!standing.here()) {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What this node knows of itself.
+ * Describes this node.
  *
  * @param listeners where clients connect; none before they do
  */
@@ -29,7 +29,7 @@ public record NodeFacts(
         Supplier<List<Listener>> listeners) {
 
     /** Describes the node, as part of its cluster. May block. */
-    NodeDescription describe(Steering steering) throws Refused {
+    NodeDescription describe(ClusterAdmin steering) throws Refused {
         NodeDescription.Builder description = NodeDescription.newBuilder();
         List<String> reasons = readiness.reasons();
         Runtime runtime = Runtime.getRuntime();

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Who a client is and what it may do, as connections ask. Never blocks. */
+/** Authentication and authorization, as connections use them. Never blocks. */
 @AnyThread
 public final class Access {
     private final Authenticator authenticator;

@@ -1,7 +1,7 @@
 package io.carillon.auth;
 
 /**
- * What somebody may do, for those who ask why.
+ * An authorization decision with its reason.
  *
  * @param by what decides, such as {@code acl.yaml:12: allow publish plant/#}; empty where there are
  *     no rules

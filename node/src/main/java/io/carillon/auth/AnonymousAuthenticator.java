@@ -1,6 +1,6 @@
 package io.carillon.auth;
 
-import io.carillon.config.AnonymousPolicy;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.net.InetAddress;

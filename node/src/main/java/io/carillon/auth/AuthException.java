@@ -4,8 +4,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What authentication rests on cannot be used, such as a file of keys. The message says what, why,
- * and what to do about it.
+ * Thrown when something that authentication needs cannot be used, such as a file of keys. The
+ * message says what, why, and what to do about it.
  */
 public final class AuthException extends Exception {
     private static final long serialVersionUID = 1L;

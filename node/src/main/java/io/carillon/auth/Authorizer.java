@@ -5,7 +5,10 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 
-/** What clients may do. Called on event loops: answers at once, from memory. */
+/**
+ * Decides what clients may publish and subscribe to. Called on event loops: answers at once, from
+ * memory.
+ */
 @AnyThread
 public interface Authorizer {
     /** Whether the client may publish there. */

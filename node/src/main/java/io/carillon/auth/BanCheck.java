@@ -4,7 +4,10 @@ import io.carillon.loop.AnyThread;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Who is not let in, whatever it proves. Called on event loops: answers at once, from memory. */
+/**
+ * Keeps out banned clients, whatever they prove. Called on event loops: answers at once, from
+ * memory.
+ */
 @AnyThread
 public interface BanCheck {
     /** Why a client is not let in, for the log; null if it may prove who it is. */

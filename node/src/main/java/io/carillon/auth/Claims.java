@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What somebody whom we trust says about a client: a JSON object, such as the claims of a token.
- * What is there and has the wrong form is an error, and never as if it were absent.
+ * A trusted party's statements about a client: a JSON object, such as the claims of a token. What
+ * is there and has the wrong form is an error, and never as if it were absent.
  */
 public record Claims(Map<String, ?> values) {
     /** The year 9999: a bound that keeps sums with it from overflowing. */

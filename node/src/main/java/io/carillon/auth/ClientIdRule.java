@@ -1,6 +1,6 @@
 package io.carillon.auth;
 
-import io.carillon.config.ClientIdPolicy;
+import io.carillon.config.auth.ClientIdPolicy;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ public record ClientIdRule(ClientIdPolicy policy, boolean certified) {
         if (policy == ClientIdPolicy.ANY
                 || certified && login.isCertified()
                 || identity.proof().isForClientId()
-                || AssignedClientId.is(clientId)) {
+                || AssignedClientId.isAssigned(clientId)) {
             return null;
         }
         String user = identity.userName();

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came with the proof of who a client is, such as the claims of its token.
+ * The rights that came with a client's proof of identity, such as the claims of its token.
  *
  * @param groups that its user is in
  * @param publish the only topics that it may publish to, or null if that is not said here

@@ -5,8 +5,8 @@ import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client shows of itself when it connects; nothing of it is proven but the certificate and
- * the certified name.
+ * The credentials and address of a client that connects; nothing of it is proven but the
+ * certificate and the certified name.
  *
  * @param certificate what the listener's TLS accepted, or null
  * @param certifiedName the common name in the certificate that a trusted proxy accepted, or null

@@ -16,7 +16,10 @@ public record LoginAttempt(
     public static LoginAttempt of(Login login, String user, byte @Nullable [] shown) {
         String clientId = login.clientId();
         return new LoginAttempt(
-                login.address(), AssignedClientId.is(clientId) ? "" : clientId, user, shown);
+                login.address(),
+                AssignedClientId.isAssigned(clientId) ? "" : clientId,
+                user,
+                shown);
     }
 
     @Override

@@ -86,7 +86,7 @@ public record Ban(
     }
 
     /** The same, begun late enough to be newer than that one. */
-    Ban behind(@Nullable Ban other) {
+    Ban supersede(@Nullable Ban other) {
         return other == null || isNewerThan(other)
                 ? this
                 : new Ban(kind, value, reason, other.changedMillis() + 1, untilMillis, 0);

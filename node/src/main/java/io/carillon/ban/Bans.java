@@ -111,7 +111,7 @@ public final class Bans implements BanCheck {
      * @throws IllegalStateException if there are too many
      */
     public void add(Ban ban) {
-        take(List.of(ban.behind(all.get(ban.key()))));
+        take(List.of(ban.supersede(all.get(ban.key()))));
     }
 
     /**

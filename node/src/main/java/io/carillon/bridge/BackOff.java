@@ -3,8 +3,8 @@ package io.carillon.bridge;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait before the next try: twice as long each time, from a second up to a limit, of
- * which a random half is left out, so that many bridges don't come back at the same moment.
+ * The delay before the next try: twice as long each time, from a second up to a limit, of which a
+ * random half is left out, so that many bridges don't come back at the same moment.
  */
 final class BackOff {
     private static final long FIRST_MILLIS = 1_000;

@@ -1,6 +1,6 @@
 package io.carillon.bridge;
 
-import io.carillon.config.BindAddress;
+import io.carillon.config.schema.BindAddress;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Topic;

@@ -5,16 +5,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * How one bridge stands at this node, for operators and metrics.
+ * The state of one bridge at this node, for operators and metrics.
  *
  * @param failures ends of a connection, and tries without one
  */
 @AnyThread
 public record BridgeState(
-        AtomicReference<Standing> last,
-        LongAdder failures,
-        DirectionCounts out,
-        DirectionCounts in) {
+        AtomicReference<Status> last, LongAdder failures, DirectionCounts out, DirectionCounts in) {
 
     /**
      * What has happened last.
@@ -25,20 +22,20 @@ public record BridgeState(
      * @param problem why they are not connected; empty if that is not known
      * @param sinceMillis when that began, in milliseconds since the epoch
      */
-    public record Standing(
+    public record Status(
             boolean here, boolean connected, String remote, String problem, long sinceMillis) {
-        static final Standing ELSEWHERE = new Standing(false, false, "", "", 0);
+        static final Status ELSEWHERE = new Status(false, false, "", "", 0);
     }
 
     BridgeState() {
         this(
-                new AtomicReference<>(Standing.ELSEWHERE),
+                new AtomicReference<>(Status.ELSEWHERE),
                 new LongAdder(),
                 new DirectionCounts(),
                 new DirectionCounts());
     }
 
-    public Standing standing() {
+    public Status standing() {
         return last.get();
     }
 
@@ -47,19 +44,18 @@ public record BridgeState(
     }
 
     void elsewhere() {
-        last.set(Standing.ELSEWHERE);
+        last.set(Status.ELSEWHERE);
     }
 
     void connected(String remote, long nowMillis) {
-        last.set(new Standing(true, true, remote, "", nowMillis));
+        last.set(new Status(true, true, remote, "", nowMillis));
     }
 
     /** It is not connected, perhaps for long already. */
     void apart(String remote, String problem, long nowMillis) {
-        Standing before = last.get();
+        Status before = last.get();
         boolean lasts = before.here() && !before.connected();
         last.set(
-                new Standing(
-                        true, false, remote, problem, lasts ? before.sinceMillis() : nowMillis));
+                new Status(true, false, remote, problem, lasts ? before.sinceMillis() : nowMillis));
     }
 }

@@ -4,7 +4,7 @@ import io.carillon.auth.Access;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
-import io.carillon.config.BridgeConfig;
+import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -86,7 +86,7 @@ public final class Bridges implements AutoCloseable {
     public static Bridges start(
             Collection<BridgeConfig> configs,
             Map<String, BridgeState> states,
-            Home home,
+            BridgeHost home,
             List<EventLoop> loops,
             Class<? extends Channel> transport,
             DecoderLimits limits,
@@ -96,7 +96,7 @@ public final class Bridges implements AutoCloseable {
         for (BridgeConfig config : configs) {
             EventLoop loop = loops.get(next++ % loops.size());
             TopicMappings out = TopicMappings.out(config.topics());
-            TopicMappings in = TopicMappings.in(config.topics());
+            TopicMappings in = TopicMappings.inbound(config.topics());
             Setup setup =
                     new Setup(
                             config,

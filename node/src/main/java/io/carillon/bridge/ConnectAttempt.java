@@ -1,9 +1,9 @@
 package io.carillon.bridge;
 
 import io.carillon.api.text.TextFile;
-import io.carillon.config.BindAddress;
-import io.carillon.config.BridgeRemoteConfig;
-import io.carillon.config.BridgeTlsConfig;
+import io.carillon.config.bridge.BridgeRemoteConfig;
+import io.carillon.config.bridge.BridgeTlsConfig;
+import io.carillon.config.schema.BindAddress;
 import io.carillon.pem.CertificateFile;
 import io.carillon.pem.TlsIdentity;
 import io.netty.buffer.ByteBufAllocator;
@@ -22,8 +22,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one try to connect to the other broker needs. All of it is looked up and read anew for each
- * try, so that a new address, certificate or token is taken up without a restart.
+ * The parameters of one try to connect to the other broker. All of it is looked up and read anew
+ * for each try, so that a new address, certificate or token is taken up without a restart.
  *
  * @param remote as configured, for the log
  */

@@ -4,7 +4,7 @@ import io.carillon.loop.AnyThread;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What went one way over a bridge.
+ * The counters of one direction of a bridge.
  *
  * @param passed messages that the other broker has, at QoS 0 those that were sent to it
  * @param refused that the broker which should get them does not take, or that are too large for it

@@ -58,7 +58,7 @@ final class Link implements MqttClient.User {
     private final MqttClient remote;
     private final Future<?> late;
     private @Nullable MqttClient local;
-    private @Nullable Subscribing subscribing;
+    private @Nullable RemoteSubscriber subscribing;
     private boolean remoteAsked;
     private boolean remoteAnswered;
     private boolean remotePresent;
@@ -189,7 +189,7 @@ final class Link implements MqttClient.User {
         // Before 5.0 a SUBSCRIBE brings all retained messages, whether wanted or not.
         if (remote.version().hasProperties() || !remotePresent || !retainedPassed) {
             RetainHandling wanted = known ? RetainHandling.IF_NEW : RetainHandling.ALWAYS;
-            subscribing = Subscribing.begin(setup.in(), remote, wanted);
+            subscribing = RemoteSubscriber.begin(setup.in(), remote, wanted);
         }
         RemoteEnd.tell(setup, remote, true);
         Integer serverKeepAlive = remote.server().serverKeepAliveSeconds();

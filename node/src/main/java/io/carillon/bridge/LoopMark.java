@@ -3,7 +3,7 @@ package io.carillon.bridge;
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.UserProperties;
-import io.carillon.net.BridgeProperty;
+import io.carillon.net.publish.BridgeProperty;
 import java.util.Arrays;
 
 /**

@@ -12,7 +12,7 @@ import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
-import io.carillon.net.listen.LingeringClose;
+import io.carillon.net.listen.channel.LingeringClose;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,7 +1,7 @@
 package io.carillon.bridge;
 
-import io.carillon.config.BridgeConfig;
-import io.carillon.config.BridgeRemoteConfig;
+import io.carillon.config.bridge.BridgeConfig;
+import io.carillon.config.bridge.BridgeRemoteConfig;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;

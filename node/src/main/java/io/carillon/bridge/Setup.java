@@ -1,13 +1,13 @@
 package io.carillon.bridge;
 
-import io.carillon.config.BridgeConfig;
+import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.time.InstantSource;
 
 /**
- * What all connections of a bridge have in common.
+ * The settings that all connections of a bridge share.
  *
  * @param sessionId its client id at this broker
  * @param transport of connections to other brokers, as the event loop has it
@@ -18,7 +18,7 @@ record Setup(
         String sessionId,
         TopicMappings out,
         TopicMappings in,
-        Home home,
+        BridgeHost home,
         EventLoop loop,
         Class<? extends Channel> transport,
         int packetBytesMax,

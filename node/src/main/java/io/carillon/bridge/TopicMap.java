@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What topics of one broker are called at the other one; the first rule that matches decides. */
+/** Maps the topics of one broker to those of the other; the first rule that matches decides. */
 @OnEventLoop
 final class TopicMap {
     /** Topics are remembered up to so many, then all are forgotten. */

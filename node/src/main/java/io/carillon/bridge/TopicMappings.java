@@ -1,6 +1,6 @@
 package io.carillon.bridge;
 
-import io.carillon.config.BridgeTopic;
+import io.carillon.config.bridge.BridgeTopic;
 import io.carillon.mqtt.packet.ConnackProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscribe;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a bridge passes one way, as subscriptions and as names. */
+/** The topics of one direction of a bridge, as subscriptions and as names. */
 record TopicMappings(List<Passage> all) {
     /**
      * The packet identifier of SUBSCRIBE and UNSUBSCRIBE, which no message has but one in 65,535.
@@ -34,7 +34,7 @@ record TopicMappings(List<Passage> all) {
     }
 
     /** From the other broker to this one. */
-    static TopicMappings in(List<BridgeTopic> topics) {
+    static TopicMappings inbound(List<BridgeTopic> topics) {
         List<Passage> all = new ArrayList<>();
         for (BridgeTopic topic : topics) {
             if (topic.isIn()) {

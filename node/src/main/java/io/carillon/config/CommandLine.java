@@ -1,5 +1,10 @@
 package io.carillon.config;
 
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Nearest;
+import io.carillon.config.schema.Origin;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,7 +111,7 @@ public record CommandLine(
             }
         }
         if (!problems.isEmpty()) {
-            throw problems.toException();
+            throw new ConfigException(problems.all());
         }
         return new CommandLine(Collections.max(actions), file, sets, gone, yes);
     }

@@ -1,5 +1,6 @@
 package io.carillon.config;
 
+import io.carillon.config.node.LogConfig;
 import java.util.List;
 
 /** A configuration that the node cannot start with. Its message has a line for each problem. */
@@ -18,7 +19,7 @@ public final class ConfigException extends Exception {
      *
      * @param format that it has for the log
      */
-    ConfigException(List<String> problems, LogConfig.Format format) {
+    public ConfigException(List<String> problems, LogConfig.Format format) {
         super(
                 "the configuration has "
                         + (problems.size() == 1 ? "a problem" : problems.size() + " problems")

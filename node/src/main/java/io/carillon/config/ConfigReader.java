@@ -1,6 +1,16 @@
 package io.carillon.config;
 
 import io.carillon.api.text.TextFile;
+import io.carillon.config.node.LogConfig;
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Origin;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Setting;
+import io.carillon.config.schema.Values;
+import io.carillon.config.source.EnvironmentSource;
+import io.carillon.config.source.SetSource;
+import io.carillon.config.source.YamlSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -62,7 +72,7 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         CarillonConfig config = CarillonConfig.from(values, memory, problems);
         if (!problems.isEmpty()) {
             explainBlanks(fileName, fileText, problems);
-            throw problems.toException(config.log().format());
+            throw new ConfigException(problems.all(), config.log().format());
         }
         return new EffectiveConfig(config, values);
     }

@@ -1,5 +1,13 @@
 package io.carillon.config;
 
+import io.carillon.config.bridge.BridgeKeys;
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.listener.ListenerKeys;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Origin;
+import io.carillon.config.schema.Section;
+import io.carillon.config.schema.Values;
+
 /** A configuration together with the settings that it was built of, which know their origins. */
 public final class EffectiveConfig {
     private final CarillonConfig config;

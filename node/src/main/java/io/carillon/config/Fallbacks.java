@@ -1,5 +1,19 @@
 package io.carillon.config;
 
+import io.carillon.config.auth.AuthConfig;
+import io.carillon.config.auth.JwtKeys;
+import io.carillon.config.auth.PasswordConfig;
+import io.carillon.config.auth.WebhookConfig;
+import io.carillon.config.listener.ClientAuth;
+import io.carillon.config.listener.ListenerKeys;
+import io.carillon.config.listener.TlsKeys;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.node.StorageKeys;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Origin;
+import io.carillon.config.schema.Setting;
+import io.carillon.config.schema.Values;
 import java.util.List;
 import java.util.Set;
 

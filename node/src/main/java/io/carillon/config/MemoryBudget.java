@@ -5,8 +5,8 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
- * How the memory of a process is divided. Where there is much of it everything has its usual size;
- * where there is little, a part.
+ * Divides the memory of a process. Where there is much of it everything has its usual size; where
+ * there is little, a part.
  *
  * @param totalBytes the container's limit, or what the machine has
  * @param heapBytes the most that Java's heap takes; the launcher has it sized

@@ -1,6 +1,13 @@
 package io.carillon.config;
 
 import io.carillon.config.YamlWriter.Style;
+import io.carillon.config.bridge.BridgeKeys;
+import io.carillon.config.listener.ListenerKeys;
+import io.carillon.config.listener.ListenerType;
+import io.carillon.config.listener.ProxyKeys;
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Section;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,9 +1,10 @@
 package io.carillon.config;
 
+import io.carillon.config.node.LogConfig;
 import java.io.PrintStream;
 import java.util.List;
 
-/** What a process does after its arguments and its configuration are read. */
+/** The action of a process after its arguments and its configuration are read. */
 public sealed interface Startup {
     /** It runs a node. */
     record Run(EffectiveConfig effective) implements Startup {

@@ -1,11 +1,11 @@
 package io.carillon.delivery;
 
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.ShardMessage;
-import io.carillon.shard.ShardMessage.Purpose;
 import io.carillon.shard.Shards;
-import io.carillon.shard.SharedSelection;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
@@ -18,14 +18,14 @@ public final class LocalShardDelivery implements ShardDelivery {
     /** What is read of them is of a former start: nobody is there any more. */
     private static final long FORMER_TRANSIENTS = -1;
 
-    private final int firstShardLane;
+    private final int firstShardLoop;
     private final Shards shards;
 
     /**
-     * @param firstShardLane the lane of the first shard; the others follow
+     * @param firstShardLoop the delivery loop of the first shard; the others follow
      */
-    public LocalShardDelivery(int firstShardLane, Shards shards) {
-        this.firstShardLane = firstShardLane;
+    public LocalShardDelivery(int firstShardLoop, Shards shards) {
+        this.firstShardLoop = firstShardLoop;
         this.shards = shards;
     }
 
@@ -36,36 +36,36 @@ public final class LocalShardDelivery implements ShardDelivery {
 
     @Override
     public long place(Subscriber member) {
-        int lane = member.lane();
-        return lane < firstShardLane ? FORMER_TRANSIENTS : lane - firstShardLane;
+        int deliveryLoop = member.deliveryLoop();
+        return deliveryLoop < firstShardLoop ? FORMER_TRANSIENTS : deliveryLoop - firstShardLoop;
     }
 
     @Override
-    public void handOut(
+    public void deliver(
             Publication publication,
-            LoopTargets[] lanes,
+            LoopTargets[] deliveryLoops,
             List<Target> members,
             List<SharedSelection.One> chosen,
             @Nullable PublishReceipt receipt) {
-        for (LoopTargets each : lanes) {
-            if (each.lane() >= firstShardLane) {
-                handOut(publication, each.lane(), each.targets(), receipt);
+        for (LoopTargets each : deliveryLoops) {
+            if (each.deliveryLoop() >= firstShardLoop) {
+                deliver(publication, each.deliveryLoop(), each.targets(), receipt);
             }
         }
         for (Target member : members) {
-            handOut(publication, member.subscriber().lane(), Targets.of(member), receipt);
+            deliver(publication, member.subscriber().deliveryLoop(), Targets.of(member), receipt);
         }
         for (SharedSelection.One one : chosen) {
-            handOut(publication, one, receipt);
+            deliver(publication, one, receipt);
         }
     }
 
     /** Who was chosen before a crash was one of its shard, or is gone with its connection. */
-    private void handOut(
+    private void deliver(
             Publication publication, SharedSelection.One one, @Nullable PublishReceipt receipt) {
         Target member = one.target();
         if (member != null) {
-            handOut(publication, member.subscriber().lane(), Targets.of(member), receipt);
+            deliver(publication, member.subscriber().deliveryLoop(), Targets.of(member), receipt);
         } else if (one.selected().place() != FORMER_TRANSIENTS) {
             Purpose purpose = new Purpose.Member(one.selected().sharedFilter());
             ShardMessage shardMessage = new ShardMessage(publication, purpose, null);
@@ -73,9 +73,12 @@ public final class LocalShardDelivery implements ShardDelivery {
         }
     }
 
-    private void handOut(
-            Publication publication, int lane, Targets targets, @Nullable PublishReceipt receipt) {
-        shards.handOut(lane - firstShardLane, publication, targets, share(receipt));
+    private void deliver(
+            Publication publication,
+            int deliveryLoop,
+            Targets targets,
+            @Nullable PublishReceipt receipt) {
+        shards.enqueue(deliveryLoop - firstShardLoop, publication, targets, share(receipt));
     }
 
     private static @Nullable Receipt share(@Nullable PublishReceipt receipt) {

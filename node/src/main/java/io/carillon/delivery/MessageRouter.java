@@ -3,8 +3,8 @@ package io.carillon.delivery;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
 import io.carillon.topic.Match;
 import org.jspecify.annotations.Nullable;
 

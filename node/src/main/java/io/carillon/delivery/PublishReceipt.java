@@ -1,12 +1,13 @@
 package io.carillon.delivery;
 
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.shard.Receipt;
+import io.carillon.shard.api.Receipt;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What a publisher's acknowledgement still waits for: one share for each shard that must store the
- * message. The worst outcome of all shares is what the publisher is told. Any thread.
+ * Counts the answers that a publisher's acknowledgement still waits for: one share for each shard
+ * that must store the message. The worst outcome of all shares is what the publisher is told. Any
+ * thread.
  */
 public final class PublishReceipt implements Receipt {
     private final Receipt whole;
@@ -37,8 +38,8 @@ public final class PublishReceipt implements Receipt {
     }
 
     @Override
-    public boolean stands() {
-        return whole.stands();
+    public boolean isCurrent() {
+        return whole.isCurrent();
     }
 
     private void close() {

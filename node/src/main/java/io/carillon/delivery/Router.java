@@ -4,11 +4,11 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.SelectedMember;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.ShardRouter;
-import io.carillon.shard.SharedSelection;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
@@ -20,11 +20,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands a publication to everyone it is for: one call per lane, never one per subscriber. Any
- * thread.
+ * Hands a publication to everyone it is for: one call per delivery loop, never one per subscriber.
+ * Any thread.
  */
 public final class Router implements MessageRouter, ShardRouter {
-    private static final LoopTargets[] NO_LANES = {};
+    private static final LoopTargets[] NO_LOOPS = {};
     private static final SharedGroup[] NO_GROUPS = {};
 
     private final TopicTrie trie;
@@ -34,8 +34,8 @@ public final class Router implements MessageRouter, ShardRouter {
     /**
      * The router of a node.
      *
-     * @param eventLoops the first lanes of the trie
-     * @param shardDelivery to the subscribers at all other lanes
+     * @param eventLoops the first delivery loops of the trie
+     * @param shardDelivery to the subscribers at all other delivery loops
      */
     public Router(
             TopicTrie trie, List<? extends DeliveryLoop> eventLoops, ShardDelivery shardDelivery) {
@@ -57,7 +57,7 @@ public final class Router implements MessageRouter, ShardRouter {
         // No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
         return publication.retain()
                 ? publishRetained(publication, SharedSelection.NONE, receipt)
-                : handOut(publication, match, SharedSelection.NONE, receipt);
+                : deliver(publication, match, SharedSelection.NONE, receipt);
     }
 
     /**
@@ -70,7 +70,7 @@ public final class Router implements MessageRouter, ShardRouter {
         shardDelivery.retain(publication, whole);
         Match match = trie.match(publication.message().topic());
         Receipt share = whole == null ? null : whole.share();
-        ReasonCode outcome = handOut(publication, match, selection, share);
+        ReasonCode outcome = deliver(publication, match, selection, share);
         if (whole != null) {
             if (outcome != null) {
                 whole.done(ReasonCode.SUCCESS);
@@ -80,16 +80,16 @@ public final class Router implements MessageRouter, ShardRouter {
         return null;
     }
 
-    private @Nullable ReasonCode handOut(
+    private @Nullable ReasonCode deliver(
             Publication publication,
             Match match,
             SharedSelection selection,
             @Nullable Receipt receipt) {
-        LoopTargets[] lanes = match.lanes();
+        LoopTargets[] deliveryLoops = match.deliveryLoops();
         boolean further = false;
-        for (LoopTargets each : lanes) {
-            if (each.lane() < eventLoops.length) {
-                eventLoops[each.lane()].handOut(publication, each.targets(), null);
+        for (LoopTargets each : deliveryLoops) {
+            if (each.deliveryLoop() < eventLoops.length) {
+                eventLoops[each.deliveryLoop()].deliver(publication, each.targets(), null);
             } else {
                 further = true;
             }
@@ -97,9 +97,9 @@ public final class Router implements MessageRouter, ShardRouter {
         List<Target> members =
                 match.groups().length == 0 ? List.of() : pick(publication, match, selection);
         List<SharedSelection.One> chosen =
-                selection.isEmpty() ? List.of() : further(publication, selection);
+                selection.isEmpty() ? List.of() : deliverToChosen(publication, selection);
         if (further || !members.isEmpty() || !chosen.isEmpty()) {
-            handOut(publication, lanes, members, chosen, receipt);
+            deliver(publication, deliveryLoops, members, chosen, receipt);
             return null;
         }
         return match.isEmpty() && selection.isEmpty()
@@ -117,7 +117,7 @@ public final class Router implements MessageRouter, ShardRouter {
         ReasonCode outcome =
                 publication.retain()
                         ? publishRetained(publication, selection, receipt)
-                        : handOut(
+                        : deliver(
                                 publication,
                                 trie.match(publication.message().topic()),
                                 selection,
@@ -158,11 +158,11 @@ public final class Router implements MessageRouter, ShardRouter {
 
     @Override
     public void give(Publication publication, SharedSelection selection, Receipt receipt) {
-        List<SharedSelection.One> chosen = further(publication, selection);
+        List<SharedSelection.One> chosen = deliverToChosen(publication, selection);
         if (chosen.isEmpty()) {
             receipt.done(ReasonCode.SUCCESS);
         } else {
-            handOut(publication, NO_LANES, List.of(), chosen, receipt);
+            deliver(publication, NO_LOOPS, List.of(), chosen, receipt);
         }
     }
 
@@ -173,10 +173,10 @@ public final class Router implements MessageRouter, ShardRouter {
             String leavingClientId,
             Receipt receipt) {
         Target member = trie.pickFor(sharedFilter, null);
-        if (member == null || handedOut(publication, member)) {
+        if (member == null || deliverAtEventLoop(publication, member)) {
             receipt.done(ReasonCode.SUCCESS);
         } else {
-            handOut(publication, NO_LANES, List.of(member), List.of(), receipt);
+            deliver(publication, NO_LOOPS, List.of(member), List.of(), receipt);
         }
     }
 
@@ -191,7 +191,7 @@ public final class Router implements MessageRouter, ShardRouter {
                 continue;
             }
             Target member = group.pick(null);
-            if (member != null && !handedOut(publication, member)) {
+            if (member != null && !deliverAtEventLoop(publication, member)) {
                 if (further.isEmpty()) {
                     further = new ArrayList<>(match.groups().length);
                 }
@@ -202,11 +202,12 @@ public final class Router implements MessageRouter, ShardRouter {
     }
 
     /** Gives it to those chosen who are at an event loop; returns the others. */
-    private List<SharedSelection.One> further(Publication publication, SharedSelection selection) {
+    private List<SharedSelection.One> deliverToChosen(
+            Publication publication, SharedSelection selection) {
         List<SharedSelection.One> further = new ArrayList<>(selection.each().size());
         for (SharedSelection.One one : selection.each()) {
             Target member = one.target();
-            if (member == null || !handedOut(publication, member)) {
+            if (member == null || !deliverAtEventLoop(publication, member)) {
                 further.add(one);
             }
         }
@@ -214,23 +215,23 @@ public final class Router implements MessageRouter, ShardRouter {
     }
 
     /** True if the member is at an event loop, and has it now. */
-    private boolean handedOut(Publication publication, Target member) {
-        int lane = member.subscriber().lane();
-        if (lane >= eventLoops.length) {
+    private boolean deliverAtEventLoop(Publication publication, Target member) {
+        int deliveryLoop = member.subscriber().deliveryLoop();
+        if (deliveryLoop >= eventLoops.length) {
             return false;
         }
-        eventLoops[lane].handOut(publication, Targets.of(member), null);
+        eventLoops[deliveryLoop].deliver(publication, Targets.of(member), null);
         return true;
     }
 
-    private void handOut(
+    private void deliver(
             Publication publication,
-            LoopTargets[] lanes,
+            LoopTargets[] deliveryLoops,
             List<Target> members,
             List<SharedSelection.One> chosen,
             @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
-        shardDelivery.handOut(publication, lanes, members, chosen, whole);
+        shardDelivery.deliver(publication, deliveryLoops, members, chosen, whole);
         if (whole != null) {
             whole.seal();
         }

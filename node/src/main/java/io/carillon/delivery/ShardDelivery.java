@@ -2,8 +2,8 @@ package io.carillon.delivery;
 
 import io.carillon.record.SelectedMember;
 import io.carillon.session.DropRecord;
-import io.carillon.shard.Publication;
-import io.carillon.shard.SharedSelection;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
@@ -32,13 +32,14 @@ public interface ShardDelivery {
      * Hands a publication out to subscribers, in the order of the calls of one thread. Opens shares
      * of the receipt before it returns, and is done with each once its part is stored.
      *
-     * @param lanes all lanes of the match; those of event loops are not its business
+     * @param deliveryLoops all delivery loops of the match; those of event loops are not its
+     *     business
      * @param members the picked members of shared subscriptions that are not at an event loop
      * @param chosen those that were chosen for good, and are not at an event loop
      */
-    void handOut(
+    void deliver(
             Publication publication,
-            LoopTargets[] lanes,
+            LoopTargets[] deliveryLoops,
             List<Target> members,
             List<SharedSelection.One> chosen,
             @Nullable PublishReceipt receipt);

@@ -3,7 +3,7 @@ package io.carillon.logging;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import io.carillon.config.LogConfig;
+import io.carillon.config.node.LogConfig;
 
 /** Sets the log up before the configuration is read, in place of any file that Logback may find. */
 public final class FirstLogging extends ContextAwareBase implements Configurator {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the log takes, as it may be changed while the process runs. Any thread.
+ * The log levels, which may be changed while the process runs. Any thread.
  *
  * <p>Our loggers are named by parts of the broker, such as {@code io.carillon.net}, in text that
  * stays when a package or class gets another name.

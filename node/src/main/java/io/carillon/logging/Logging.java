@@ -5,7 +5,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import io.carillon.config.LogConfig;
+import io.carillon.config.node.LogConfig;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 

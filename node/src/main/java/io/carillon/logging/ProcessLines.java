@@ -3,13 +3,13 @@ package io.carillon.logging;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
-import io.carillon.config.LogConfig;
+import io.carillon.config.node.LogConfig;
 import java.io.PrintStream;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process says of itself, such as that it is ready: at once and whatever the level of the
+ * Prints the process's own lines, such as that it is ready: at once and whatever the level of the
  * log. In text it stands by itself, for whoever waits for it; in JSON it is a line like all others.
  * Any thread.
  */

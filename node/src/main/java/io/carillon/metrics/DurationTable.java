@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * How long something takes, as a histogram: one of the node, or one for each of several things,
- * told apart by a label.
+ * A histogram of durations: one of the node, or one for each of several things, told apart by a
+ * label.
  */
 public final class DurationTable implements Table {
     private static final String ONE = "";

@@ -1,8 +1,8 @@
 package io.carillon.metrics;
 
 /**
- * How much a counter grew per minute, averaged over a span in which older growth weighs less and
- * less: after the span a step in the rate has arrived by 63 %. Starts at 0. One thread.
+ * A counter's growth per minute, as a moving average in which older growth weighs less and less:
+ * after the span a step in the rate has arrived by 63 %. Starts at 0. One thread.
  */
 final class LoadAverage {
     private static final double MINUTE_MILLIS = 60_000;

@@ -5,8 +5,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the node is ready to serve clients, and if not, why; and what it does not do though it is
- * ready. A reason is set and cleared by whoever knows of it, under a name of its own. Any thread.
+ * The node's readiness to serve clients, with the reasons against it; and what it does not do
+ * though it is ready. A reason is set and cleared by whoever knows of it, under a name of its own.
+ * Any thread.
  */
 public final class Readiness {
     private final ConcurrentSkipListMap<String, String> reasons = new ConcurrentSkipListMap<>();

@@ -5,7 +5,12 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
-import io.carillon.net.lane.EventLoopDelivery;
+import io.carillon.net.connect.ConnectedStage;
+import io.carillon.net.connect.OpenConnections;
+import io.carillon.net.connection.ConnectionInfo;
+import io.carillon.net.connection.ConnectionState;
+import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.net.loop.EventLoopDelivery;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,31 +43,32 @@ public final class ConnectionAdmin {
      */
     public CompletableFuture<List<ConnectionInfo>> describe(
             List<String> clientIds, Predicate<Subscription> subscriptions) {
-        Map<EventLoopDelivery, List<ConnectedStage>> byLane = new HashMap<>();
+        Map<EventLoopDelivery, List<ConnectedStage>> byLoop = new HashMap<>();
         for (String clientId : clientIds) {
             ConnectedStage client = open.client(clientId);
             if (client != null) {
-                byLane.computeIfAbsent(client.lane(), _ -> new ArrayList<>()).add(client);
+                byLoop.computeIfAbsent(client.deliveryLoop(), _ -> new ArrayList<>()).add(client);
             }
         }
         CompletableFuture<List<ConnectionInfo>> all = CompletableFuture.completedFuture(List.of());
-        for (Map.Entry<EventLoopDelivery, List<ConnectedStage>> lane : byLane.entrySet()) {
-            List<ConnectedStage> clients = lane.getValue();
+        for (Map.Entry<EventLoopDelivery, List<ConnectedStage>> deliveryLoop : byLoop.entrySet()) {
+            List<ConnectedStage> clients = deliveryLoop.getValue();
             all =
                     all.thenCombine(
-                            onLoop(lane.getKey(), clients, subscriptions), ConnectionAdmin::join);
+                            onLoop(deliveryLoop.getKey(), clients, subscriptions),
+                            ConnectionAdmin::join);
         }
         return all;
     }
 
     private static CompletableFuture<List<ConnectionInfo>> onLoop(
-            EventLoopDelivery lane,
+            EventLoopDelivery deliveryLoop,
             List<ConnectedStage> clients,
             Predicate<Subscription> subscriptions) {
         try {
             return CompletableFuture.supplyAsync(
                     () -> clients.stream().map(each -> each.describe(subscriptions)).toList(),
-                    lane.loop());
+                    deliveryLoop.loop());
         } catch (RejectedExecutionException _) {
             return CompletableFuture.completedFuture(List.of()); // the node stops
         }
@@ -83,7 +89,8 @@ public final class ConnectionAdmin {
         ConnectedStage client = open.client(clientId);
         return client == null
                 ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.supplyAsync(() -> client.state(like), client.lane().loop());
+                : CompletableFuture.supplyAsync(
+                        () -> client.state(like), client.deliveryLoop().loop());
     }
 
     /** Why the last connection of a client is gone; null if it has not had one here lately. */

@@ -4,6 +4,12 @@ import io.carillon.auth.Access;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.connect.ConnectedStage;
+import io.carillon.net.connect.OpenConnections;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ClientLimits;
+import io.carillon.net.connection.ListenerInfo;
 import java.util.function.Consumer;
 
 /** Makes the connections of all listeners and knows those that are open. */
@@ -41,7 +47,7 @@ public final class ConnectionFactory {
                 new Broker(
                         limits,
                         decoderLimits,
-                        broker.lanes(),
+                        broker.deliveryLoops(),
                         broker.topics(),
                         broker.router(),
                         broker.sessions(),

@@ -2,9 +2,14 @@ package io.carillon.net;
 
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.net.lane.EventLoopDelivery;
-import io.carillon.net.lane.NetCount;
-import io.carillon.net.listen.CertificateRevoked;
+import io.carillon.net.connect.ConnectFlow;
+import io.carillon.net.connect.OpenConnections;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.listen.channel.CertificateRevoked;
+import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.NetCount;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -44,12 +49,13 @@ public final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
     private void open(ChannelHandlerContext context) {
         if (connection == null) {
-            EventLoopDelivery lane = broker.lanes().of((EventLoop) context.executor());
+            EventLoopDelivery deliveryLoop =
+                    broker.deliveryLoops().of((EventLoop) context.executor());
             ClientConnection opened =
                     new ClientConnection(
                             broker,
                             listener,
-                            lane,
+                            deliveryLoop,
                             context,
                             each -> new ConnectFlow(each, broker, open),
                             open);

@@ -1,10 +1,10 @@
 package io.carillon.node;
 
 import io.carillon.auth.CredentialCheck;
-import io.carillon.config.AuthConfig;
-import io.carillon.config.CertificateName;
-import io.carillon.config.ClientAuth;
-import io.carillon.config.ListenerConfig;
+import io.carillon.config.auth.AuthConfig;
+import io.carillon.config.auth.CertificateName;
+import io.carillon.config.listener.ClientAuth;
+import io.carillon.config.listener.ListenerConfig;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -25,16 +25,16 @@ import io.carillon.api.v1.Listener;
 import io.carillon.api.v1.ReloadedListener;
 import io.carillon.bridge.BridgeState;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.ClusterKeys;
 import io.carillon.config.EffectiveConfig;
-import io.carillon.config.MqttKeys;
-import io.carillon.config.NodeKeys;
 import io.carillon.config.Version;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.NodeKeys;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.Listeners;
-import io.carillon.net.listen.PortGuard;
+import io.carillon.net.listen.limit.PortGuard;
 import io.carillon.node.deployment.StartException;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
@@ -73,7 +73,10 @@ record AdminApi(
     AdminServer start() throws StartException {
         CarillonConfig config = config();
         Feeds feeds =
-                new Feeds(core.trie(), core.deployment().routes(), core.lanes().lanes().size());
+                new Feeds(
+                        core.trie(),
+                        core.deployment().routes(),
+                        core.deliveryLoops().deliveryLoops().size());
         NodeControl control = new NodeControl(name(), answers(), core.deployment().others(), feeds);
         try {
             return AdminServer.start(
@@ -137,9 +140,11 @@ record AdminApi(
     }
 
     private Diagnosis diagnosis() {
-        Watchers watchers = new Watchers(core.lanes(), core.shards());
+        Watchers watchers = new Watchers(core.deliveryLoops(), core.shards());
         DeliveryLoops all =
-                new DeliveryLoops(core.lanes().lanes().size(), config().get(ClusterKeys.SHARDS));
+                new DeliveryLoops(
+                        core.deliveryLoops().deliveryLoops().size(),
+                        config().get(ClusterKeys.SHARDS));
         return new Diagnosis(
                 new Explainer(
                         name(),
@@ -149,7 +154,8 @@ record AdminApi(
                         core.shards().admin(),
                         core.shardDelivery()),
                 new Traces(name(), watchers, core.ioLoops().group()),
-                new TrafficMeter(name(), metrics, core.lanes(), watchers, core.ioLoops().group()));
+                new TrafficMeter(
+                        name(), metrics, core.deliveryLoops(), watchers, core.ioLoops().group()));
     }
 
     private String nodeOf(Subscriber subscriber) {

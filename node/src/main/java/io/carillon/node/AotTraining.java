@@ -2,7 +2,7 @@ package io.carillon.node;
 
 import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
-import io.carillon.config.LogConfig;
+import io.carillon.config.node.LogConfig;
 import io.carillon.logging.Logging;
 import io.carillon.node.deployment.StartException;
 import java.io.IOException;

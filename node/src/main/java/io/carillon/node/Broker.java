@@ -7,11 +7,11 @@ import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
-import io.carillon.config.ListenerConfig;
-import io.carillon.config.MqttKeys;
-import io.carillon.config.NodeKeys;
-import io.carillon.config.StorageKeys;
-import io.carillon.config.SysKeys;
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.node.StorageKeys;
+import io.carillon.config.node.SysKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.GuardedClock;
 import io.carillon.metrics.BrokerMetrics;
@@ -19,16 +19,24 @@ import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.ConnectionFactory;
-import io.carillon.net.ListenerInfo;
+import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.listen.BoundListener;
-import io.carillon.net.listen.ClientCertificate;
 import io.carillon.net.listen.IoLoops;
-import io.carillon.net.listen.ListenCounts;
-import io.carillon.net.listen.ListenException;
 import io.carillon.net.listen.Listeners;
+import io.carillon.net.listen.channel.ClientCertificate;
+import io.carillon.net.listen.channel.ListenCounts;
+import io.carillon.net.listen.channel.ListenException;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
+import io.carillon.node.guard.HeapPressure;
+import io.carillon.node.guard.OverloadGuard;
+import io.carillon.node.telemetry.BridgeMetrics;
+import io.carillon.node.telemetry.LoginMetrics;
+import io.carillon.node.telemetry.LoopWatch;
+import io.carillon.node.telemetry.StoreMetrics;
+import io.carillon.node.telemetry.SysPublisher;
+import io.carillon.node.telemetry.Telemetry;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +62,7 @@ public final class Broker implements AutoCloseable {
 
     private final EffectiveConfig effective;
     private final CarillonConfig config;
-    private final Parts parts = new Parts();
+    private final ShutdownStack parts = new ShutdownStack();
     private final Listeners listeners;
     private Optional<InetSocketAddress> httpAddress = Optional.empty();
     private Optional<InetSocketAddress> adminAddress = Optional.empty();
@@ -137,7 +145,7 @@ public final class Broker implements AutoCloseable {
                                         config.get(MqttKeys.OVERLOAD_HEAP_PERCENT),
                                         loops::eventDelayNanos,
                                         new HeapPressure(),
-                                        core.lanes())
+                                        core.deliveryLoops())
                                 .start(ioLoops.group()));
         BrokerMetrics.Builder counted =
                 Counters.of(core, connections, listenCounts)
@@ -146,9 +154,9 @@ public final class Broker implements AutoCloseable {
                         .read(Metric.FLAPPING_BANS, flapping::banned)
                         .read(Metric.ADMIN_UNKNOWN, adminCounts.unknown()::sum)
                         .read(Metric.ADMIN_NOT_ALLOWED, adminCounts.notAllowed()::sum);
-        StoreFigures.count(counted, core.store(), core.shards(), config);
+        StoreMetrics.count(counted, core.store(), core.shards(), config);
         Counters.memory(counted, config.memory());
-        LoginFigures.count(counted, core.access().logins());
+        LoginMetrics.count(counted, core.access().logins());
         Sensors.count(counted, sensorCounts);
         BrokerMetrics metrics = counted.build();
         Telemetry telemetry =
@@ -163,12 +171,12 @@ public final class Broker implements AutoCloseable {
                                         ioLoops.group())
                                 .show(
                                         Counters.tables(
-                                                core.lanes(),
+                                                core.deliveryLoops(),
                                                 core.shardMetrics(),
                                                 deployment::logStats,
                                                 loops::delays))
-                                .show(List.of(LoginFigures.table(core.access().logins())))
-                                .show(List.of(BridgeFigures.table(bridges)))
+                                .show(List.of(LoginMetrics.table(core.access().logins())))
+                                .show(List.of(BridgeMetrics.table(bridges)))
                                 .show(deployment.tables()));
         httpAddress = telemetry.address();
         AtomicReference<@Nullable Listeners> opened = new AtomicReference<>();
@@ -192,7 +200,7 @@ public final class Broker implements AutoCloseable {
 
         // Clients.
         long timeoutMillis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
-        parts.add("connections", new Departure(connections, ioLoops.group(), timeoutMillis));
+        parts.add("connections", new ClientShutdown(connections, ioLoops.group(), timeoutMillis));
         parts.add("leaderships", deployment::drain);
         Map<String, ListenerInfo> infos =
                 config.listeners().values().stream()
@@ -209,7 +217,7 @@ public final class Broker implements AutoCloseable {
                                                 Objects.requireNonNull(infos.get(listener.name()))),
                                 Sensors.gateways(
                                         config,
-                                        core.lanes(),
+                                        core.deliveryLoops(),
                                         core.bans(),
                                         core.time(),
                                         sensorCounts),
@@ -225,7 +233,7 @@ public final class Broker implements AutoCloseable {
                     Bridges.start(
                             config.bridges().values(),
                             bridges,
-                            BridgeHome.of(config, connections, core),
+                            BridgeHostAdapter.of(config, connections, core),
                             ioLoops.all(),
                             ioLoops.clientChannel(),
                             Limits.packets(config),
@@ -238,7 +246,7 @@ public final class Broker implements AutoCloseable {
                 (reason, max) -> connections.close(max, ReasonCode.USE_ANOTHER_SERVER, reason),
                 connections::messagesMissed);
         serving = deployment.serving();
-        over = deployment.over();
+        over = deployment.stopReason();
         return open;
     }
 
@@ -270,7 +278,7 @@ public final class Broker implements AutoCloseable {
     }
 
     /** Completes with a reason if the node has to stop, since the cluster does without it. */
-    public CompletableFuture<String> over() {
+    public CompletableFuture<String> stopReason() {
         return over;
     }
 

@@ -21,14 +21,14 @@ import io.carillon.auth.jwt.TokenCheck;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.webhook.WebhookCheck;
 import io.carillon.bridge.Bridges;
-import io.carillon.config.AclKeys;
-import io.carillon.config.AuthConfig;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.CertificateName;
-import io.carillon.config.ListenerConfig;
-import io.carillon.config.MqttKeys;
+import io.carillon.config.auth.AclKeys;
+import io.carillon.config.auth.AuthConfig;
+import io.carillon.config.auth.CertificateName;
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.node.MqttKeys;
 import io.carillon.node.deployment.StartException;
-import io.carillon.shard.Rights;
+import io.carillon.shard.api.PublishRights;
 import io.carillon.watch.FileWatch;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -38,20 +38,23 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Who may connect to this node and what they may do there, as configured. */
+/** Builds authentication and authorization from the configuration. */
 final class ClientAccess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private static final long LOOK_MILLIS = 1_000;
 
-    private final Parts parts;
+    private final ShutdownStack parts;
     private final LoginCounts logins = new LoginCounts();
     private final Optional<PasswordLogins> passwords;
     private final Optional<AclFile> rules;
     private final Access access;
 
     private ClientAccess(
-            CarillonConfig config, ScheduledExecutorService timer, BanCheck bans, Parts parts)
+            CarillonConfig config,
+            ScheduledExecutorService timer,
+            BanCheck bans,
+            ShutdownStack parts)
             throws StartException, AuthException {
         this.parts = parts;
         AuthConfig auth = config.auth();
@@ -144,7 +147,7 @@ final class ClientAccess implements AutoCloseable {
      */
     static ClientAccess open(CarillonConfig config, ScheduledExecutorService timer, BanCheck bans)
             throws StartException {
-        Parts parts = new Parts();
+        ShutdownStack parts = new ShutdownStack();
         try {
             return new ClientAccess(config, timer, bans, parts);
         } catch (AuthException e) {
@@ -164,9 +167,9 @@ final class ClientAccess implements AutoCloseable {
     /**
      * Whether those who published something may do so now; rules for clients are not for bridges.
      */
-    Rights rights() {
+    PublishRights rights() {
         return rules.isEmpty()
-                ? Rights.UNCHANGED
+                ? PublishRights.UNCHANGED
                 : (author, topic, qos, retain) ->
                         Bridges.isSession(author.clientId())
                                 || access.mayPublish(

@@ -4,11 +4,11 @@ import io.carillon.admin.Backups;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.BootstrapStatus;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
-import io.carillon.cluster.replication.raft.StandaloneState;
+import io.carillon.cluster.replication.raft.store.StandaloneState;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.ClusterKeys;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.node.cluster.ClusterCore;
-import io.carillon.node.cluster.Requests;
+import io.carillon.node.cluster.scaling.RequestFiles;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Store;
@@ -42,11 +42,12 @@ final class ClusterExit {
      *     runs, say
      */
     int run(boolean yes) throws StartException {
-        Requests requests = new Requests(config.dataDir());
+        RequestFiles requests = new RequestFiles(config.dataDir());
         try (Store store = StoppedNode.store(config)) {
             NodeRecord.check(store, config.get(ClusterKeys.SHARDS));
-            StoredBootstrapRecord charter = new StoredBootstrapRecord(store, ClusterCore.SPACE);
-            BootstrapStatus held = charter.held();
+            StoredBootstrapRecord bootstrapRecord =
+                    new StoredBootstrapRecord(store, ClusterCore.SPACE);
+            BootstrapStatus held = bootstrapRecord.held();
             if (held == null) {
                 out.println("This is no node of a cluster: there is nothing to do.");
                 return 0;
@@ -61,7 +62,7 @@ final class ClusterExit {
                 out.println("NOTHING HAS BEEN CHANGED. Add --yes to do it.");
                 return 1;
             }
-            leave(store, held, charter);
+            leave(store, held, bootstrapRecord);
             requests.clear();
             Backups.adopt(config.dataDir());
             out.println("DONE: start the node with cluster.enabled: false now.");
@@ -94,9 +95,9 @@ final class ClusterExit {
         }
     }
 
-    private void leave(Store store, BootstrapStatus held, StoredBootstrapRecord charter) {
+    private void leave(Store store, BootstrapStatus held, StoredBootstrapRecord bootstrapRecord) {
         try (Batch batch = store.newBatch()) {
-            charter.forget(batch);
+            bootstrapRecord.forget(batch);
             if (StandaloneState.isReplicated(store)) {
                 StandaloneState.detach(
                         store, held.from().node(), config.get(ClusterKeys.SHARDS), batch);

@@ -6,29 +6,30 @@ import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.ClusterKeys;
-import io.carillon.config.NodeKeys;
-import io.carillon.config.StorageKeys;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.node.StorageKeys;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.metrics.Readiness;
-import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.net.listen.IoLoops;
-import io.carillon.net.listen.PortGuard;
+import io.carillon.net.listen.limit.PortGuard;
+import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.cluster.ClusterNode;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.RetainedSource;
-import io.carillon.shard.RightfulRetained;
-import io.carillon.shard.ShardMetrics;
-import io.carillon.shard.ShardRouter;
+import io.carillon.node.guard.DiskGuard;
 import io.carillon.shard.Shards;
-import io.carillon.shard.Spaces;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.retained.AuthorizedRetained;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
 import io.carillon.storage.rocks.RocksStore;
@@ -43,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What stores and delivers messages, running, before anybody can connect.
+ * The running parts that store and deliver messages, before anybody can connect.
  *
  * @param stored what the store had at the start
  * @param time what deadlines go by
@@ -59,7 +60,7 @@ record Core(
         Deployment deployment,
         ShardLoops shardLoops,
         IoLoops ioLoops,
-        EventLoopDeliveries lanes,
+        EventLoopDeliveries deliveryLoops,
         Bans bans,
         ClientAccess access,
         TopicTrie trie,
@@ -71,7 +72,7 @@ record Core(
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     /** What may wait for one event loop from other loops until publishers pause. */
-    private static final long LANE_BYTES_MAX = 16L << 20;
+    private static final long INBOX_BYTES_MAX = 16L << 20;
 
     /**
      * Starts all of it. Blocks on the disk.
@@ -79,7 +80,7 @@ record Core(
      * @param parts gets what has to be closed
      * @param refusals counts connections between nodes that were closed since there were too many
      */
-    static Core start(CarillonConfig config, Parts parts, LongAdder refusals)
+    static Core start(CarillonConfig config, ShutdownStack parts, LongAdder refusals)
             throws StartException {
         // What is durable.
         RocksStore store =
@@ -108,8 +109,8 @@ record Core(
         LOG.info("{} event loops by {}", eventLoops, ioLoops.transport());
         ClientAccess access =
                 parts.add("client access", ClientAccess.open(config, ioLoops.group(), bans));
-        EventLoopDeliveries lanes =
-                EventLoopDeliveries.of(ioLoops.group(), config.memory().scaled(LANE_BYTES_MAX));
+        EventLoopDeliveries deliveryLoops =
+                EventLoopDeliveries.of(ioLoops.group(), config.memory().scaled(INBOX_BYTES_MAX));
         TopicTrie trie = deployment.trie();
         AtomicReference<ShardRouter> publisher = new AtomicReference<>();
         ShardMetrics shardMetrics = new ShardMetrics();
@@ -118,7 +119,7 @@ record Core(
                 Shards.of(
                         shardCount,
                         shardLoops.all(),
-                        lanes.lanes().size(),
+                        deliveryLoops.deliveryLoops().size(),
                         deployment.log(),
                         deployment::view,
                         trie,
@@ -130,10 +131,11 @@ record Core(
                         Limits.shards(config, deployment.reattachMillis()),
                         shardMetrics);
         all.set(shards);
-        List<? extends DeliveryLoop> eventLoopLanes = deployment.lanes(lanes.lanes());
+        List<? extends DeliveryLoop> eventLoopDeliveries =
+                deployment.wrapEventLoops(deliveryLoops.deliveryLoops());
         ShardDelivery shardDelivery =
-                deployment.shardDelivery(shards, eventLoopLanes, publisher::get);
-        Router router = new Router(trie, eventLoopLanes, shardDelivery);
+                deployment.shardDelivery(shards, eventLoopDeliveries, publisher::get);
+        Router router = new Router(trie, eventLoopDeliveries, shardDelivery);
         publisher.set(deployment.shardRouter(router));
         deployment.open(shards);
         StoredBefore stored =
@@ -155,7 +157,7 @@ record Core(
                 deployment,
                 shardLoops,
                 ioLoops,
-                lanes,
+                deliveryLoops,
                 bans,
                 access,
                 trie,
@@ -171,16 +173,18 @@ record Core(
      *
      * @param sys retained messages of the node itself
      */
-    io.carillon.net.Broker forClients(CarillonConfig config, RetainedSource sys) {
-        return new io.carillon.net.Broker(
+    io.carillon.net.connection.Broker forClients(CarillonConfig config, RetainedSource sys) {
+        return new io.carillon.net.connection.Broker(
                 Limits.clients(config),
                 Limits.packets(config),
-                lanes,
+                deliveryLoops,
                 trie,
                 messages,
                 deployment.sessions(shards),
                 deployment.routes(),
-                List.of(new RightfulRetained(deployment.retainedOr(shards), access.rights()), sys),
+                List.of(
+                        new AuthorizedRetained(deployment.retainedOr(shards), access.rights()),
+                        sys),
                 access.access(),
                 time);
     }

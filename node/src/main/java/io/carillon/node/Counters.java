@@ -7,11 +7,12 @@ import io.carillon.metrics.DurationTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
 import io.carillon.net.ConnectionFactory;
-import io.carillon.net.lane.EventLoopDeliveries;
-import io.carillon.net.lane.NetCount;
-import io.carillon.net.listen.ListenCounts;
+import io.carillon.net.listen.channel.ListenCounts;
+import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.net.loop.NetCount;
 import io.carillon.node.deployment.Deployment;
-import io.carillon.shard.ShardMetrics;
+import io.carillon.node.telemetry.TrafficMetrics;
+import io.carillon.shard.api.ShardMetrics;
 import io.carillon.timing.Durations;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Where each number of the node is counted. */
+/** Binds each metric of the node to its counter. */
 final class Counters {
     private static final Map<Metric, NetCount> NET =
             Map.ofEntries(
@@ -53,35 +54,41 @@ final class Counters {
     /** The sources of those who count. */
     static BrokerMetrics.Builder of(
             Core core, ConnectionFactory connections, ListenCounts listening) {
-        EventLoopDeliveries lanes = core.lanes();
+        EventLoopDeliveries deliveryLoops = core.deliveryLoops();
         ShardMetrics shards = core.shardMetrics();
         BrokerMetrics.Builder metrics = BrokerMetrics.builder();
-        NET.forEach((metric, count) -> metrics.read(metric, () -> lanes.count(count)));
-        traffic(metrics, new Traffic(lanes));
+        NET.forEach((metric, count) -> metrics.read(metric, () -> deliveryLoops.count(count)));
+        traffic(metrics, new TrafficMetrics(deliveryLoops));
         buffers(metrics);
         listening(metrics, listening);
         shards(metrics, shards);
         log(metrics, core.deployment());
         core.deployment().count(metrics);
         LongSupplier clients =
-                () -> lanes.count(NetCount.CONNECTS_ACCEPTED) - lanes.count(NetCount.CLIENTS_GONE);
+                () ->
+                        deliveryLoops.count(NetCount.CONNECTS_ACCEPTED)
+                                - deliveryLoops.count(NetCount.CLIENTS_GONE);
         return metrics.read(Metric.CONNECTIONS, connections::openConnections)
                 .read(Metric.CLIENTS_CONNECTED, clients)
                 .read(
                         Metric.DROPPED_QUEUE_FULL,
-                        () -> lanes.count(NetCount.DROPPED_QUEUE_FULL) + shards.queueFull.sum())
+                        () ->
+                                deliveryLoops.count(NetCount.DROPPED_QUEUE_FULL)
+                                        + shards.queueFull.sum())
                 .read(
                         Metric.DROPPED_EXPIRED,
-                        () -> lanes.count(NetCount.DROPPED_EXPIRED) + shards.droppedExpired.sum())
+                        () ->
+                                deliveryLoops.count(NetCount.DROPPED_EXPIRED)
+                                        + shards.droppedExpired.sum())
                 .read(
                         Metric.SUBSCRIPTIONS_NOT_SUPPORTED,
                         () ->
-                                lanes.count(NetCount.SUBSCRIPTIONS_NOT_SUPPORTED)
+                                deliveryLoops.count(NetCount.SUBSCRIPTIONS_NOT_SUPPORTED)
                                         + shards.subscriptionsTooLong.sum())
                 .read(
                         Metric.SUBSCRIPTIONS_TOO_MANY,
                         () ->
-                                lanes.count(NetCount.SUBSCRIPTIONS_TOO_MANY)
+                                deliveryLoops.count(NetCount.SUBSCRIPTIONS_TOO_MANY)
                                         + shards.subscriptionsTooMany.sum())
                 .read(
                         Metric.CLOCK_AHEAD,
@@ -94,11 +101,11 @@ final class Counters {
 
     /** The numbers of which there are several, and how long things take. */
     static List<Table> tables(
-            EventLoopDeliveries lanes,
+            EventLoopDeliveries deliveryLoops,
             ShardMetrics shards,
             Supplier<LogStats> log,
             Supplier<Map<String, List<Durations>>> loopDelays) {
-        Traffic traffic = new Traffic(lanes);
+        TrafficMetrics traffic = new TrafficMetrics(deliveryLoops);
         return List.of(
                 traffic.packets(),
                 traffic.publishes(),
@@ -106,12 +113,12 @@ final class Counters {
                         "delivery.seconds",
                         "From a message's arrival until it is written to a connected subscriber of"
                                 + " the same node, of one in 64",
-                        lanes::deliveries),
+                        deliveryLoops::deliveries),
                 new DurationTable(
                         "acknowledgement.seconds",
                         "From the arrival of a QoS 1 or 2 message until PUBACK or PUBREC, of one in"
                                 + " 64",
-                        lanes::acknowledgements),
+                        deliveryLoops::acknowledgements),
                 new DurationTable(
                         "commit.seconds",
                         "From the writing of a record until it is durable, on a majority of its"
@@ -128,13 +135,13 @@ final class Counters {
                         loopDelays));
     }
 
-    private static void traffic(BrokerMetrics.Builder metrics, Traffic traffic) {
+    private static void traffic(BrokerMetrics.Builder metrics, TrafficMetrics traffic) {
         metrics.read(Metric.PACKETS_RECEIVED, traffic::packetsReceived)
                 .read(Metric.PACKETS_SENT, traffic::packetsSent)
                 .read(Metric.PUBLISHES_RECEIVED, traffic::publishesReceived)
                 .read(Metric.PUBLISHES_SENT, traffic::publishesSent)
-                .read(Metric.PUBLISH_BYTES_RECEIVED, traffic.lanes()::payloadBytesReceived)
-                .read(Metric.PUBLISH_BYTES_SENT, traffic.lanes()::payloadBytesSent);
+                .read(Metric.PUBLISH_BYTES_RECEIVED, traffic.deliveryLoops()::payloadBytesReceived)
+                .read(Metric.PUBLISH_BYTES_SENT, traffic.deliveryLoops()::payloadBytesSent);
     }
 
     private static void buffers(BrokerMetrics.Builder metrics) {

@@ -1,8 +1,8 @@
 package io.carillon.node;
 
-import io.carillon.config.Fsync;
+import io.carillon.config.node.Fsync;
 
-/** What an acknowledgement promises at each setting of {@code storage.fsync}. */
+/** Describes what an acknowledgement promises at each setting of {@code storage.fsync}. */
 final class Durability {
     private Durability() {}
 

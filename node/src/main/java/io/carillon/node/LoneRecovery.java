@@ -5,11 +5,11 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.raft.RaftLog;
-import io.carillon.cluster.replication.raft.StoredReplica;
+import io.carillon.cluster.replication.raft.store.StoredReplica;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.ClusterKeys;
-import io.carillon.config.NodeKeys;
-import io.carillon.node.cluster.Requests;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.node.cluster.scaling.RequestFiles;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Store;
 import java.io.IOException;
@@ -71,7 +71,7 @@ final class LoneRecovery {
      *     runs, say
      */
     int run(boolean yes) throws StartException {
-        Requests requests = new Requests(config.dataDir());
+        RequestFiles requests = new RequestFiles(config.dataDir());
         try (Store store = StoppedNode.store(config)) {
             NodeRecord.check(store, config.get(ClusterKeys.SHARDS));
             refuseBackupBesideMajority(store);

@@ -3,10 +3,10 @@ package io.carillon.node;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.EffectiveConfig;
-import io.carillon.config.LogConfig;
-import io.carillon.config.NodeKeys;
 import io.carillon.config.Startup;
 import io.carillon.config.Version;
+import io.carillon.config.node.LogConfig;
+import io.carillon.config.node.NodeKeys;
 import io.carillon.logging.Logging;
 import io.carillon.logging.ProcessLines;
 import io.carillon.node.deployment.StartException;
@@ -105,7 +105,7 @@ public final class Main {
         try {
             Broker broker = Broker.start(effective, logging::lost);
             started.complete(broker);
-            broker.over()
+            broker.stopReason()
                     .thenAccept(
                             reason -> {
                                 ready.withdraw();

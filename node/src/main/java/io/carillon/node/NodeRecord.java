@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What a data directory was made with and cannot change: how many shards divide its state. */
+/**
+ * The settings that a data directory was made with and cannot change: how many shards divide its
+ * state.
+ */
 final class NodeRecord {
     static final Space SPACE = new Space("node");
 

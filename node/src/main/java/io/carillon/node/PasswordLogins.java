@@ -9,7 +9,7 @@ import io.carillon.auth.password.PasswordCheck;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.scram.ScramAuthenticator;
-import io.carillon.config.PasswordConfig;
+import io.carillon.config.auth.PasswordConfig;
 import io.carillon.node.deployment.StartException;
 import io.carillon.watch.FileWatch;
 import java.util.List;

@@ -3,17 +3,17 @@ package io.carillon.node;
 import io.carillon.address.AddressGroups;
 import io.carillon.auth.AssignedUsers;
 import io.carillon.auth.BanCheck;
-import io.carillon.config.BindAddress;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.ListenerConfig;
-import io.carillon.config.MqttKeys;
-import io.carillon.config.MqttSnConfig;
-import io.carillon.config.NodeKeys;
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.listener.MqttSnConfig;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.net.lane.EventLoopDeliveries;
 import io.carillon.net.listen.DatagramHandlers;
+import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.SnGateway;
 import io.carillon.net.sn.SnSettings;
@@ -28,7 +28,7 @@ final class Sensors {
     /** Makes the gateway of each of them. */
     static DatagramHandlers gateways(
             CarillonConfig config,
-            EventLoopDeliveries lanes,
+            EventLoopDeliveries deliveryLoops,
             BanCheck banCheck,
             InstantSource clock,
             SnCounts counts) {
@@ -37,7 +37,7 @@ final class Sensors {
                         listener.name(),
                         settings(config, listener),
                         counts,
-                        lanes,
+                        deliveryLoops,
                         connections,
                         banCheck,
                         clock);

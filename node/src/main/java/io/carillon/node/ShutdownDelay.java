@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a stop begins: the node says that it is not ready and serves on until load balancers have
- * noticed. Else the clients that they go on sending would find nobody, and connect once more.
+ * The first step of a stop: the node says that it is not ready and serves on until load balancers
+ * have noticed. Else the clients that they go on sending would find nobody, and connect once more.
  */
 final class ShutdownDelay implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");

@@ -1,7 +1,7 @@
 package io.carillon.node;
 
+import io.carillon.admin.ClusterAdmin;
 import io.carillon.admin.OtherNodes;
-import io.carillon.admin.Steering;
 import io.carillon.ban.Bans;
 import io.carillon.cluster.ownership.founding.BootstrapStatus;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
@@ -15,17 +15,17 @@ import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
-import io.carillon.net.RouteBarrier;
+import io.carillon.net.connection.RouteBarrier;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
 import io.carillon.record.ShardRecord;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.RetainedSource;
-import io.carillon.shard.RouteAnnouncer;
-import io.carillon.shard.SessionOwner;
-import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.SessionOwner;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.storage.Store;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
@@ -90,7 +90,7 @@ final class Standalone implements Deployment {
     }
 
     @Override
-    public Steering steering(Shards shards) {
+    public ClusterAdmin steering(Shards shards) {
         return new StandaloneControl(self, shards);
     }
 
@@ -128,7 +128,7 @@ final class Standalone implements Deployment {
     }
 
     @Override
-    public List<? extends DeliveryLoop> lanes(List<? extends DeliveryLoop> eventLoops) {
+    public List<? extends DeliveryLoop> wrapEventLoops(List<? extends DeliveryLoop> eventLoops) {
         return eventLoops;
     }
 
@@ -182,7 +182,7 @@ final class Standalone implements Deployment {
     }
 
     @Override
-    public CompletableFuture<String> over() {
+    public CompletableFuture<String> stopReason() {
         return new CompletableFuture<>();
     }
 

@@ -1,7 +1,7 @@
 package io.carillon.node;
 
 import com.google.rpc.Code;
-import io.carillon.admin.Steering;
+import io.carillon.admin.ClusterAdmin;
 import io.carillon.api.Refused;
 import io.carillon.api.between.HeldReplica;
 import io.carillon.api.between.NodeDescription;
@@ -9,11 +9,11 @@ import io.carillon.api.between.ShardsDescription;
 import io.carillon.api.v1.MoveLeaderRequest;
 import io.carillon.api.v1.Replica;
 import io.carillon.api.v1.Shard;
-import io.carillon.shard.ShardSize;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.ShardSize;
 
 /** A node without others: it leads all shards, and there is nobody to hand them to. */
-record StandaloneControl(String self, Shards led) implements Steering {
+record StandaloneControl(String self, Shards led) implements ClusterAdmin {
 
     @Override
     public void describe(NodeDescription.Builder node) {

@@ -1,12 +1,12 @@
 package io.carillon.node;
 
 import io.carillon.config.CarillonConfig;
-import io.carillon.node.cluster.Requests;
+import io.carillon.node.cluster.scaling.RequestFiles;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Store;
 import io.carillon.storage.rocks.RocksStore;
 
-/** What a node has on its disk, for commands that change it while the node is stopped. */
+/** Opens a node's store for commands that change it while the node is stopped. */
 final class StoppedNode {
     private StoppedNode() {}
 
@@ -17,7 +17,7 @@ final class StoppedNode {
      * @throws io.carillon.storage.StorageException if it can't be used: the node runs, say
      */
     static Store store(CarillonConfig config) throws StartException {
-        if (!new Requests(config.dataDir()).isUsed()) {
+        if (!new RequestFiles(config.dataDir()).isUsed()) {
             throw new StartException("there is no data in " + config.dataDir() + " (node.dataDir)");
         }
         return RocksStore.open(config.dataDir(), Core.spaces(), Limits.store(config));

@@ -1,11 +1,11 @@
 package io.carillon.node;
 
-import io.carillon.shard.ShardMetrics;
+import io.carillon.shard.api.ShardMetrics;
 import io.carillon.storage.rocks.RocksStore;
 import java.nio.file.Path;
 
 /**
- * Where a node's data is, and what was in it at its start: a node that was started in the wrong
+ * The place of a node's data, and its content at the start: a node that was started in the wrong
  * folder is an empty one, and otherwise looks the same.
  *
  * @param content for people

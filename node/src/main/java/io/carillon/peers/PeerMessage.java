@@ -3,12 +3,12 @@ package io.carillon.peers;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.RetainedRow;
-import io.carillon.shard.Publication;
-import io.carillon.shard.ShardMessage;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ShardMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one node tells another. Immutable. */
+/** A message from one node to another. Immutable. */
 public sealed interface PeerMessage
         permits SessionMessage,
                 PeerMessage.Publishing,
@@ -51,10 +51,10 @@ public sealed interface PeerMessage
         }
 
         /**
-         * The parcel that the shard gets. Its publication has a number by which the shard knows it
-         * again: that of an exactly-once session, whoever sends it, or else that of this way. No
-         * other way has it: it goes along if a member of a shared subscription has left, and the
-         * message is sent on to another shard, which counts what comes by its own way.
+         * The shard message that the shard gets. Its publication has a number by which the shard
+         * knows it again: that of an exactly-once session, whoever sends it, or else that of this
+         * way. No other way has it: it goes along if a member of a shared subscription has left,
+         * and the message is sent on to another shard, which counts what comes by its own way.
          */
         public ShardMessage shardMessage(Publication publication, long sender) {
             ShardMessage.Order order = order(sender);

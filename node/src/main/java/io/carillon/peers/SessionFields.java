@@ -9,16 +9,16 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.peers.SessionMessage.AllAnnounced;
-import io.carillon.peers.SessionMessage.AskStanding;
 import io.carillon.peers.SessionMessage.Attach;
 import io.carillon.peers.SessionMessage.Attached;
-import io.carillon.peers.SessionMessage.CallRoll;
+import io.carillon.peers.SessionMessage.AuditDone;
+import io.carillon.peers.SessionMessage.AuditRequest;
 import io.carillon.peers.SessionMessage.Close;
 import io.carillon.peers.SessionMessage.Command;
 import io.carillon.peers.SessionMessage.Detached;
 import io.carillon.peers.SessionMessage.Reattach;
+import io.carillon.peers.SessionMessage.ReattachCall;
 import io.carillon.peers.SessionMessage.Refused;
-import io.carillon.peers.SessionMessage.Standing;
 import io.carillon.peers.SessionMessage.ToClient;
 import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
@@ -69,10 +69,10 @@ final class SessionFields {
             case Refused(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
             case ToClient(_, var packets) -> PacketFields.put(out, packets);
             case Detached _ -> {}
-            case CallRoll(_, int shard) -> out.putNumber(shard);
+            case ReattachCall(_, int shard) -> out.putNumber(shard);
             case AllAnnounced(_, int shard) -> out.putNumber(shard);
-            case AskStanding(_, int shard) -> out.putNumber(shard);
-            case Standing(_, int shard) -> out.putNumber(shard);
+            case AuditRequest(_, int shard) -> out.putNumber(shard);
+            case AuditDone(_, int shard) -> out.putNumber(shard);
             case Close(_, var reason, var cause) -> out.putByte(reason.value()).putText(cause);
         }
     }
@@ -98,10 +98,10 @@ final class SessionFields {
             case ToClient _ -> TO_CLIENT;
             case Detached _ -> DETACHED;
             case Close _ -> CLOSE;
-            case CallRoll _ -> CALL_ROLL;
+            case ReattachCall _ -> CALL_ROLL;
             case AllAnnounced _ -> ALL_ANNOUNCED;
-            case AskStanding _ -> ASK_STANDING;
-            case Standing _ -> STANDING;
+            case AuditRequest _ -> ASK_STANDING;
+            case AuditDone _ -> STANDING;
         };
     }
 
@@ -131,10 +131,10 @@ final class SessionFields {
             case REFUSED -> new Refused(connection, PacketFields.getReason(in), in.getText());
             case TO_CLIENT -> new ToClient(connection, PacketFields.get(in));
             case DETACHED -> new Detached(connection);
-            case CALL_ROLL -> new CallRoll(connection, getShard(in));
+            case CALL_ROLL -> new ReattachCall(connection, getShard(in));
             case ALL_ANNOUNCED -> new AllAnnounced(connection, getShard(in));
-            case ASK_STANDING -> new AskStanding(connection, getShard(in));
-            case STANDING -> new Standing(connection, getShard(in));
+            case ASK_STANDING -> new AuditRequest(connection, getShard(in));
+            case STANDING -> new AuditDone(connection, getShard(in));
             case CLOSE -> new Close(connection, PacketFields.getReason(in), in.getText());
             default -> throw new UnreadableMessage("a message of kind " + kind);
         };

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What passes between the node of a connection and the one that leads the shard of its client id.
+ * A message between the node of a connection and the one that leads the shard of its client id.
  * Both name the connection by a number of its node, which is new each time that the connection is
  * announced to a leader: what still comes under an older one is void.
  */
@@ -30,10 +30,10 @@ public sealed interface SessionMessage extends PeerMessage {
     }
 
     /** What a new leader asks all nodes. */
-    sealed interface Roll extends OfShard {}
+    sealed interface ReattachRound extends OfShard {}
 
     /** What a node asks all leaders. */
-    sealed interface Inquiry extends OfShard {}
+    sealed interface Audit extends OfShard {}
 
     /** A connection asks to be the one of its client id; see {@code AttachRequest}. */
     record Attach(
@@ -85,19 +85,19 @@ public sealed interface SessionMessage extends PeerMessage {
     record Detached(long connection) implements ToConnection {}
 
     /** The leader of the shard asks whether it was told of all connections. */
-    record CallRoll(long call, int shard) implements Roll {}
+    record ReattachCall(long call, int shard) implements ReattachRound {}
 
-    /** All connections are announced, by what was told before; see {@link CallRoll}. */
-    record AllAnnounced(long call, int shard) implements Roll {}
+    /** All connections are announced, by what was told before; see {@link ReattachCall}. */
+    record AllAnnounced(long call, int shard) implements ReattachRound {}
 
     /**
      * A node that others may have given up asks the leader of the shard which of its connections,
      * announced before, are in still.
      */
-    record AskStanding(long call, int shard) implements Inquiry {}
+    record AuditRequest(long call, int shard) implements Audit {}
 
-    /** Those that are not were told to close; see {@link AskStanding}. */
-    record Standing(long call, int shard) implements Inquiry {}
+    /** Those that are not were told to close; see {@link AuditRequest}. */
+    record AuditDone(long call, int shard) implements Audit {}
 
     /** The connection is to end. */
     record Close(long connection, ReasonCode reason, String cause) implements ToConnection {}

@@ -4,8 +4,8 @@ import io.carillon.cluster.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads each shard, as far as this node knows; perhaps late. A node is named only once it said
- * itself that it leads: it takes commands from then on. On the cluster loop.
+ * The leader of each shard, as far as this node knows; perhaps late. A node is named only once it
+ * said itself that it leads: it takes commands from then on. On the cluster loop.
  */
 public interface ShardLeaders {
     /** How many shards there are. */

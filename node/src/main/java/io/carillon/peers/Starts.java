@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the starts of nodes that are members call themselves in the numbers of publications: below
- * 0, and like no other. Bounded by the members.
+ * The ids under which the current starts of member nodes number their publications: below 0, and
+ * like no other. Bounded by the members.
  */
 @AnyThread
 public final class Starts {

@@ -1,7 +1,7 @@
 package io.carillon.record;
 
 /**
- * What a stored chunk says before its entries.
+ * The header of a stored chunk.
  *
  * @param count of its entries
  * @param bytesBefore the bytes of all messages ever queued before its first

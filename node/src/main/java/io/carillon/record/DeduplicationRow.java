@@ -1,7 +1,7 @@
 package io.carillon.record;
 
 /**
- * What a shard has of an exactly-once publisher.
+ * A shard's record of an exactly-once publisher.
  *
  * @param taken the numbers of its messages that are here
  * @param atMillis when the last came, in milliseconds since the epoch

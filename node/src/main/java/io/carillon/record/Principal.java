@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client has proven to be: access rules are about it.
+ * A client's proven identity: access rules are about it.
  *
  * @param userName null for an anonymous one
  * @param groups that the user is in, as the proof said

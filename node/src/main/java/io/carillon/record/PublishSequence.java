@@ -1,9 +1,8 @@
 package io.carillon.record;
 
 /**
- * What an exactly-once publisher calls a message, so that a shard can drop what it already has:
- * sessions number their QoS 2 messages upwards, and the messages of one session reach a shard in
- * that order.
+ * The number of an exactly-once message, by which a shard drops what it already has: sessions
+ * number their QoS 2 messages upwards, and the messages of one session reach a shard in that order.
  *
  * @param session the number of the publishing session
  * @param number from 1

@@ -1,7 +1,7 @@
 package io.carillon.record;
 
 /**
- * How far a session is done with its queue, beside the chunks that are stored.
+ * A session's progress in its queue, beside the chunks that are stored.
  *
  * @param head all places below are done with
  * @param doneBeyond places above that are done with too: the first of each range, and the one

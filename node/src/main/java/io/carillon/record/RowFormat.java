@@ -7,7 +7,7 @@ import io.carillon.storage.StorageException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How each row begins: with the version of its format. */
+/** The header of each row: with the version of its format. */
 final class RowFormat {
     /** The one that this release writes; it reads all up to it. */
     private static final int VERSION = 1;

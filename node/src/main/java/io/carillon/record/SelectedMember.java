@@ -1,7 +1,8 @@
 package io.carillon.record;
 
 /**
- * Where a message of a shared subscription goes: its member is chosen there, and nowhere else.
+ * The chosen destination of a shared subscription's message: its member is chosen there, and
+ * nowhere else.
  *
  * @param sharedFilter the group's name included
  * @param place a shard, for one of its durable sessions; or, below 0, what a start of a node calls

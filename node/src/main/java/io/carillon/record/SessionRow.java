@@ -6,7 +6,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is stored of a session besides its subscriptions and its queue.
+ * The stored state of a session besides its subscriptions and its queue.
  *
  * @param session its number: the shard in the upper 16 bits, a count in the lower 48
  * @param durable false for a client whose session ends with its connection, stored for its will

@@ -1,7 +1,7 @@
 package io.carillon.record;
 
 /**
- * What is known of a will that only the store has.
+ * The summary of a will that only the store has.
  *
  * @param delaySeconds how long after the loss of the connection it is published
  * @param bytes its topic, payload and properties

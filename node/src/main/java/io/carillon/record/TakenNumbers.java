@@ -1,8 +1,8 @@
 package io.carillon.record;
 
 /**
- * Which numbers of a source were taken: all up to the newest, but for some of those just below it.
- * What is further below counts as taken. Immutable.
+ * The sequence numbers of a source that were taken: all up to the newest, but for some of those
+ * just below it. What is further below counts as taken. Immutable.
  *
  * @param newest 0 if none was
  * @param missing of the 64 numbers below the newest those that were not taken, one bit each, the

@@ -175,7 +175,7 @@ public final class RetainedMessages {
         List<RetainedRow> rows = new ArrayList<>();
         long bytes = 0;
         try (Cursor cursor = store.cursor(SPACE)) {
-            boolean more = cursor.seek(after == null ? walk.start() : behind(after));
+            boolean more = cursor.seek(after == null ? walk.start() : keyAfter(after));
             for (int seeks = 0; more; ) {
                 byte[] key = cursor.key();
                 if (!RetainedKeys.isOf(shard, key)) {
@@ -227,7 +227,7 @@ public final class RetainedMessages {
         }
     }
 
-    private byte[] behind(Topic topic) {
+    private byte[] keyAfter(Topic topic) {
         byte[] key = RetainedKeys.of(shard, topic);
         return Arrays.copyOf(key, key.length + 1); // with U+0000: its first child, or what follows
     }

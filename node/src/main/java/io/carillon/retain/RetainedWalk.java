@@ -48,7 +48,7 @@ final class RetainedWalk {
         if (skipsReserved()
                 && key.length > RetainedKeys.PREFIX
                 && key[RetainedKeys.PREFIX] == '$') {
-            return behind(key, RetainedKeys.PREFIX + 1, false); // [MQTT-4.7.2-1]
+            return keyAfter(key, RetainedKeys.PREFIX + 1, false); // [MQTT-4.7.2-1]
         }
         int from = RetainedKeys.PREFIX;
         int plus = -1;
@@ -65,14 +65,14 @@ final class RetainedWalk {
                     return sibling(key, from, filter[i]);
                 }
                 if (order > 0) {
-                    return plus < 0 ? new byte[0] : behind(key, plus, true);
+                    return plus < 0 ? new byte[0] : keyAfter(key, plus, true);
                 }
             }
             from = end + 1;
         }
         boolean deeper = from <= key.length;
         if (deeper && !anyDepth) {
-            return plus < 0 ? new byte[0] : behind(key, plus, true);
+            return plus < 0 ? new byte[0] : keyAfter(key, plus, true);
         }
         return null;
     }
@@ -94,7 +94,7 @@ final class RetainedWalk {
     }
 
     /** The first key behind all that begin with the key's first bytes and, if so, a level's end. */
-    private static byte[] behind(byte[] key, int length, boolean levelEnds) {
+    private static byte[] keyAfter(byte[] key, int length, boolean levelEnds) {
         if (levelEnds) {
             byte[] next = Arrays.copyOf(key, length + 1);
             next[length] = 1;

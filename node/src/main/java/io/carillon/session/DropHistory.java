@@ -20,7 +20,7 @@ public final class DropHistory {
         String topic = DropRecord.shortened(name);
         DropRecord last = ring[newest];
         DropRecord added;
-        if (last != null && last.is(topic, qos, reason)) {
+        if (last != null && last.matches(topic, qos, reason)) {
             added = last.again(nowMillis);
         } else {
             added = new DropRecord(topic, qos, reason, 1, nowMillis);

@@ -3,7 +3,7 @@ package io.carillon.session;
 import io.carillon.mqtt.packet.QoS;
 
 /**
- * Why a client did not get what it might expect. Immutable.
+ * The reason why a client did not get what it might expect. Immutable.
  *
  * @param topic of the message; of a subscription its filter; {@link #shortened}
  * @param times how often it happened in a row, at least once
@@ -63,7 +63,7 @@ public record DropRecord(String topic, QoS qos, Reason reason, long times, long 
     }
 
     /** True if that would only repeat it. */
-    boolean is(String otherTopic, QoS otherQos, Reason otherReason) {
+    boolean matches(String otherTopic, QoS otherQos, Reason otherReason) {
         return reason == otherReason && qos == otherQos && topic.equals(otherTopic);
     }
 }

@@ -117,7 +117,7 @@ public final class DurableSession {
         effects.append(new SessionSaved(newRow, opened));
     }
 
-    /** A client is there; sending begins with the next {@link Outbox#pump}. */
+    /** A client is there; sending begins with the next {@link Outbox#sendQueued}. */
     public void attach(int receiveMaximum) {
         outbox.attach(receiveMaximum);
     }

@@ -6,8 +6,8 @@ import io.carillon.record.Queued;
 import io.carillon.record.ShardRecord;
 
 /**
- * What an event brings about. The one that is called decides when: a packet that promises something
- * can only leave through {@link #sendAfterCommit}.
+ * The effects of a session's event. The one that is called decides when: a packet that promises
+ * something can only leave through {@link #sendAfterCommit}.
  */
 public interface Effects {
     /** Appends a record to the shard's log. */

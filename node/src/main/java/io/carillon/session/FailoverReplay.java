@@ -16,10 +16,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a connection and the durable session of its client owe each other, as the connection sees
- * it: in a cluster the leader of the session may change under it. The next leader knows only what
- * is durable, and begins as after a crash; this makes up for the difference, so that the client
- * gets no packet twice and none is missing [MQTT-4.4.0-1].
+ * Tracks, at the connection, what it and its client's durable session owe each other: in a cluster
+ * the leader of the session may change under it. The next leader knows only what is durable, and
+ * begins as after a crash; this makes up for the difference, so that the client gets no packet
+ * twice and none is missing [MQTT-4.4.0-1].
  *
  * <ul>
  *   <li>What the leader sends again and the client has is not sent to it; if the client has

@@ -240,7 +240,7 @@ public final class Outbox {
      * [MQTT-4.6.0-1] [MQTT3-4.6.0-1], then the rest [MQTT-4.6.0-5] [MQTT-4.6.0-6] [MQTT3-4.6.0-5]
      * [MQTT3-4.6.0-6]. Nothing is sent again while the connection lasts.
      */
-    public void pump(long nowMillis, Effects effects) {
+    public void sendQueued(long nowMillis, Effects effects) {
         // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
         while (attached && hasWindow() && !effects.congested()) {
             if (ready.isEmpty() && !ready.readPage(committedSeq)) {

@@ -1,7 +1,7 @@
 package io.carillon.session;
 
 /**
- * How much may wait for one client.
+ * The limits of one client's queue.
  *
  * @param messagesMax queued messages, those in flight included
  * @param bytesMax their bytes

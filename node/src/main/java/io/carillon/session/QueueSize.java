@@ -1,7 +1,7 @@
 package io.carillon.session;
 
 /**
- * What is on its way to a client, or waits for it; for people.
+ * The amount that is on its way to a client, or waits for it; for people.
  *
  * @param messages those in flight included
  * @param bytes of those that are held

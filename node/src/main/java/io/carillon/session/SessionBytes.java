@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What sessions take of the memory, about: their texts in bytes of UTF-8, and round numbers for
- * what Java needs beside them.
+ * Estimates the memory of sessions: their texts in bytes of UTF-8, and round numbers for what Java
+ * needs beside them.
  */
 public final class SessionBytes {
     private static final int SESSION_BYTES = 768;

@@ -5,7 +5,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is needed to give a message of a shared subscription to another member: how it was
+ * The data needed to give a message of a shared subscription to another member: how it was
  * published. Immutable.
  *
  * @param filter the shared filter that brought it here

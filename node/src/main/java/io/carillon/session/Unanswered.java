@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a client asked of its session and was not answered, in its order. */
+/** A client's requests that its session has not answered, in order. */
 final class Unanswered {
     private static final int ENTRY_BYTES = 128;
 

@@ -11,11 +11,21 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Inbound;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.queue.RetainedFeed;
+import io.carillon.shard.queue.SendScheduler;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ShardContext;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What connected clients of durable sessions send: subscriptions, acknowledgements, QoS 2 messages.
+ * Handles the packets from connected clients of durable sessions: subscriptions, acknowledgements,
+ * QoS 2 messages.
  */
 final class ClientCommands {
     private final ShardContext shard;
@@ -45,7 +55,7 @@ final class ClientCommands {
                     }
                     boolean isNew = session.subscribe(subscription, effects);
                     shard.sessionQuota().count(client);
-                    shard.trie().subscribe(client.hosted(), subscription);
+                    shard.trie().subscribe(client.requireSubscriber(), subscription);
                     if (subscription.wantsRetained(isNew)) {
                         retained.add(subscription);
                     }
@@ -127,7 +137,7 @@ final class ClientCommands {
         for (String filter : packet.filters()) {
             Subscription removed = session.unsubscribe(filter, effects);
             if (removed != null) {
-                shard.trie().unsubscribe(client.hosted(), removed.filter());
+                shard.trie().unsubscribe(client.requireSubscriber(), removed.filter());
             }
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);
         }

@@ -6,6 +6,32 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.DurableSession;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ReattachRequest;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RetainedPage;
+import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardSize;
+import io.carillon.shard.lifecycle.Attachments;
+import io.carillon.shard.lifecycle.ReattachBarrier;
+import io.carillon.shard.lifecycle.SessionRecovery;
+import io.carillon.shard.lifecycle.Sessions;
+import io.carillon.shard.queue.DeduplicationTable;
+import io.carillon.shard.queue.DeferredPublications;
+import io.carillon.shard.queue.QueueSampler;
+import io.carillon.shard.queue.QueueWriter;
+import io.carillon.shard.queue.SendScheduler;
+import io.carillon.shard.queue.SequenceCheck;
+import io.carillon.shard.queue.StalePublishFilter;
+import io.carillon.shard.retained.RetainedStore;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.store.StateReader;
 import io.carillon.storage.StorageException;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
@@ -32,32 +58,32 @@ final class Leadership {
     private final Attachments attachments;
     private final ClientCommands commands;
     private final DeduplicationTable deduplication;
-    private final Queueing queueing;
-    private final Retaining retaining;
+    private final QueueWriter queueing;
+    private final RetainedStore retaining;
     private final SendScheduler scheduler;
-    private final QueueRounds queueRounds;
+    private final QueueSampler queueRounds;
     private final SequenceCheck sequenceCheck = new SequenceCheck();
     private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
-    private final Deferred deferred;
+    private final DeferredPublications deferred;
 
     /** Begins with what is stored. */
     Leadership(ShardContext context) {
         this.context = context;
         this.journal = context.journal();
         this.scheduler = new SendScheduler(context);
-        this.queueRounds = new QueueRounds(context);
+        this.queueRounds = new QueueSampler(context);
         this.sessions = new Sessions(context);
         this.attachments = new Attachments(context, sessions, scheduler);
         this.commands = new ClientCommands(context, scheduler);
         this.deduplication = new DeduplicationTable(context);
-        this.queueing = new Queueing(context, scheduler, deduplication);
-        this.retaining = new Retaining(context, deduplication);
-        this.deferred = new Deferred(context, queueing::hasRoom);
+        this.queueing = new QueueWriter(context, scheduler, deduplication);
+        this.retaining = new RetainedStore(context, deduplication);
+        this.deferred = new DeferredPublications(context, queueing::hasRoom);
         retaining.restore();
         this.recovery = new SessionRecovery(context, sessions);
         recovery.restore(new StateReader(context.number(), context.store()));
         attachments.lead(recovery.newestAttachment());
-        this.reattachBarrier = new ReattachBarrier(context, this::admit, attachments::roll);
+        this.reattachBarrier = new ReattachBarrier(context, this::admit, attachments::reattachOver);
         reattachBarrier.call();
     }
 
@@ -65,7 +91,7 @@ final class Leadership {
     void begin() {
         if (journal.leads()) {
             recovery.begin();
-            context.after(TICK_MILLIS, this::tick);
+            context.schedule(TICK_MILLIS, this::tick);
         }
     }
 
@@ -108,8 +134,8 @@ final class Leadership {
     }
 
     /** The operators' side. */
-    Supervision supervision() {
-        return new Supervision(context, attachments, scheduler, queueing);
+    LeaderAdmin supervision() {
+        return new LeaderAdmin(context, attachments, scheduler, queueing);
     }
 
     void committed(int count) {
@@ -121,7 +147,7 @@ final class Leadership {
     }
 
     private void tick() {
-        context.after(TICK_MILLIS, this::tick);
+        context.schedule(TICK_MILLIS, this::tick);
         attachments.tick();
         queueRounds.tick();
         if (journal.takesMore()) {
@@ -245,7 +271,7 @@ final class Leadership {
 
     // The router's side; each on the shard's loop.
 
-    void handOut(Publication publication, Targets targets, @Nullable Receipt receipt) {
+    void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
         if (receipt != null && deferred.concerns(publication)) {
             deferred.add(publication, () -> store(publication, targets, receipt));
         } else {
@@ -255,7 +281,7 @@ final class Leadership {
 
     private void store(Publication publication, Targets targets, @Nullable Receipt receipt) {
         try {
-            queueing.handOut(publication, targets, receipt);
+            queueing.enqueue(publication, targets, receipt);
         } catch (RuntimeException e) {
             logUnexpected(e);
             deduplication.forget();
@@ -283,7 +309,7 @@ final class Leadership {
         switch (shardMessage.purpose()) {
             case ShardMessage.Purpose.Retaining _ -> retain(publication, receipt);
             case ShardMessage.Purpose.Matching _ -> {
-                if (!stalePublishFilter.is(publication)) {
+                if (!stalePublishFilter.isStale(publication)) {
                     match(publication, receipt);
                 } else if (receipt != null) {
                     receipt.done(ReasonCode.SESSION_TAKEN_OVER);
@@ -291,11 +317,11 @@ final class Leadership {
             }
             case ShardMessage.Purpose.Member(String text, long _) -> {
                 TopicFilter filter = TopicFilter.of(text);
-                Target member = context.trie().pickAt(filter, context.lane());
+                Target member = context.trie().pickAt(filter, context.deliveryLoop());
                 if (member != null) {
-                    handOut(publication, Targets.of(member), receipt);
+                    enqueue(publication, Targets.of(member), receipt);
                 } else if (!queueing.isKnown(publication, text, receipt)) {
-                    queueing.handOn(publication, filter, "", receipt); // it left meanwhile
+                    queueing.redispatch(publication, filter, "", receipt); // it left meanwhile
                 }
             }
         }
@@ -303,9 +329,9 @@ final class Leadership {
 
     private void match(Publication publication, @Nullable Receipt receipt) {
         Topic topic = publication.message().topic();
-        Targets targets = context.trie().match(topic).targets(context.lane());
+        Targets targets = context.trie().match(topic).targets(context.deliveryLoop());
         if (targets.size() > 0) {
-            handOut(publication, targets, receipt);
+            enqueue(publication, targets, receipt);
         } else if (receipt != null) {
             receipt.done(ReasonCode.SUCCESS); // nobody wants it any more
         }

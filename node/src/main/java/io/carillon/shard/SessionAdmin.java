@@ -3,6 +3,10 @@ package io.carillon.shard;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.shard.api.QueuePage;
+import io.carillon.shard.api.SessionInfo;
+import io.carillon.shard.api.SessionState;
+import io.carillon.shard.state.Client;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -15,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The clients of all shards that this node leads, for operators. Answers come on the loops of the
  * shards; each call takes one for a moment only, so what is large is asked for in parts. A future
- * fails with {@link LedElsewhere}, or with {@link ShardStopped} if the shard can't be changed now.
+ * fails with {@link NotLeader}, or with {@code ShardStopped} if the shard can't be changed now.
  */
 @AnyThread
 public final class SessionAdmin {
@@ -93,7 +97,7 @@ public final class SessionAdmin {
                     });
         }
 
-        private List<Brief> take(Supervision here, int max) {
+        private List<Brief> take(LeaderAdmin here, int max) {
             Iterator<Client> all = all(here);
             List<Brief> next = new ArrayList<>(max);
             while (next.size() < max && all.hasNext()) {
@@ -102,7 +106,7 @@ public final class SessionAdmin {
             return next;
         }
 
-        private Iterator<Client> all(Supervision here) {
+        private Iterator<Client> all(LeaderAdmin here) {
             Iterator<Client> all = left == null ? here.clients() : left;
             left = all;
             return all;
@@ -174,7 +178,7 @@ public final class SessionAdmin {
 
     /** Completes once what was done on the shard up to now is durable. */
     public CompletableFuture<Boolean> durable(int shard) {
-        return tell(shard, Supervision::await);
+        return tell(shard, LeaderAdmin::await);
     }
 
     /**
@@ -198,14 +202,14 @@ public final class SessionAdmin {
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> ask(
-            int number, Function<Supervision, T> question) {
+            int number, Function<LeaderAdmin, T> question) {
         return tell(number, (here, answer) -> answer.complete(question.apply(here)));
     }
 
     private <T extends @Nullable Object> CompletableFuture<T> tell(
-            int number, BiConsumer<Supervision, CompletableFuture<T>> task) {
+            int number, BiConsumer<LeaderAdmin, CompletableFuture<T>> task) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        Shard shard = shards.at(number);
+        Shard shard = shards.shard(number);
         shard.loop()
                 .execute(
                         () -> {

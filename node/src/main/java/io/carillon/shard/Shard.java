@@ -6,6 +6,15 @@ import io.carillon.cluster.replication.ShardMachine;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.ShardRecord;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RetainedPage;
+import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardSize;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.store.Spaces;
+import io.carillon.shard.store.StateWriter;
 import io.carillon.storage.Batch;
 import java.util.List;
 import java.util.function.Consumer;
@@ -155,11 +164,11 @@ final class Shard implements ShardMachine<ShardRecord> {
     /**
      * The operators' side.
      *
-     * @throws LedElsewhere if this node does not lead the shard
+     * @throws NotLeader if this node does not lead the shard
      */
-    Supervision supervision() {
+    LeaderAdmin supervision() {
         if (leadership == null) {
-            throw new LedElsewhere(site.number());
+            throw new NotLeader(site.number());
         }
         return leadership.supervision();
     }

@@ -8,6 +8,17 @@ import io.carillon.loop.TimeOfDay;
 import io.carillon.record.ShardRecord;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.session.Watcher;
+import io.carillon.shard.api.DiskSpace;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.state.SessionQuota;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,15 +27,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a shard has on a node, whether the node leads it or not.
+ * A shard's resources on a node, whether the node leads it or not.
  *
- * @param lane the lane of this shard's subscribers in the topic trie
+ * @param deliveryLoop the delivery loop of this shard's subscribers in the topic trie
  * @param views what the leader of each shard reads, with what it has appended
  * @param retained the retained messages of all shards
  */
 record ShardSite(
         int number,
-        int lane,
+        int deliveryLoop,
         Loop loop,
         TimeOfDay clock,
         ReplicatedLog<ShardRecord> log,
@@ -35,7 +46,7 @@ record ShardSite(
         int shardCount,
         SessionQuota sessionQuota,
         DiskSpace diskSpace,
-        Rights rights,
+        PublishRights rights,
         Supplier<@Nullable Watcher> watcher,
         RetainedSource retained,
         ShardSettings settings,
@@ -55,7 +66,7 @@ record ShardSite(
                         metrics.commits);
         return new ShardContext(
                 number,
-                lane,
+                deliveryLoop,
                 loop,
                 clock,
                 journal,

@@ -9,6 +9,25 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.Watcher;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.DiskSpace;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.ReattachRequest;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RetainedPage;
+import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.SessionOwner;
+import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.api.ShardSize;
+import io.carillon.shard.retained.AuthorizedRetained;
+import io.carillon.shard.state.SessionQuota;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
@@ -45,7 +64,7 @@ public final class Shards implements SessionOwner, RetainedSource {
      *
      * @param count how many there are; fixed for a data directory
      * @param loops the loops that they are spread over
-     * @param firstLane the lane of the first shard in the trie; the others follow
+     * @param firstLoop the delivery loop of the first shard in the trie; the others follow
      * @param views what the leader of each shard reads, with what it has appended; asked for on the
      *     shard's loop once it is open
      * @param routeAnnouncer tells other nodes what is subscribed to in the trie
@@ -57,27 +76,27 @@ public final class Shards implements SessionOwner, RetainedSource {
     public static Shards of(
             int count,
             List<? extends Loop> loops,
-            int firstLane,
+            int firstLoop,
             ReplicatedLog<ShardRecord> log,
             IntFunction<StoreView> views,
             TopicTrie trie,
             RouteAnnouncer routeAnnouncer,
             Supplier<ShardRouter> publisher,
             @Nullable RetainedSource retained,
-            Rights rights,
+            PublishRights rights,
             TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
         Shards shards = new Shards(log, count, metrics);
         SessionQuota sessionQuota = new SessionQuota(settings.sessions(), metrics.sessionBytes);
         RetainedSource everywhere =
-                new RightfulRetained(retained == null ? shards : retained, rights);
+                new AuthorizedRetained(retained == null ? shards : retained, rights);
         for (int i = 0; i < count; i++) {
             shards.shards[i] =
                     new Shard(
                             new ShardSite(
                                     i,
-                                    firstLane + i,
+                                    firstLoop + i,
                                     loops.get(i % loops.size()),
                                     clock,
                                     log,
@@ -141,7 +160,7 @@ public final class Shards implements SessionOwner, RetainedSource {
         return new SessionAdmin(this);
     }
 
-    Shard at(int number) {
+    Shard shard(int number) {
         return shards[number];
     }
 
@@ -205,9 +224,9 @@ public final class Shards implements SessionOwner, RetainedSource {
      * @param targets who gets it
      * @param receipt told when it is stored, or null if nobody waits
      */
-    public void handOut(
+    public void enqueue(
             int number, Publication publication, Targets targets, @Nullable Receipt receipt) {
-        shards[number].post(receipt, leader -> leader.handOut(publication, targets, receipt));
+        shards[number].post(receipt, leader -> leader.enqueue(publication, targets, receipt));
     }
 
     /**
@@ -226,7 +245,7 @@ public final class Shards implements SessionOwner, RetainedSource {
     }
 
     /** Runs the task on the loop of a shard, behind all that it was given before. */
-    public void behind(int number, Runnable task) {
+    public void runAfterQueued(int number, Runnable task) {
         shards[number].loop().execute(task);
     }
 

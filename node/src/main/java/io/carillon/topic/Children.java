@@ -53,7 +53,7 @@ final class Children {
         @Nullable Node[] slots = table;
         for (int i = hash & slots.length - 1; ; i = i + 1 & slots.length - 1) {
             Node node = (Node) SLOT.getAcquire(slots, i);
-            if (node == null || node.is(hash, path, from, to)) {
+            if (node == null || node.hasLevel(hash, path, from, to)) {
                 return node;
             }
         }

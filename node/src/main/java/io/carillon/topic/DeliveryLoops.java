@@ -1,14 +1,14 @@
 package io.carillon.topic;
 
 /**
- * What the lanes of a node of a cluster stand for: event loops first, then all shards, then all
+ * Numbers the delivery loops of a node in a cluster: event loops first, then all shards, then all
  * shards once more for when another node leads them, then other nodes. On the last two kinds nobody
  * lives but a {@link RemoteSubscribers} each. A node that is alone has the first two kinds only.
  *
  * <p>Subscribers that other nodes hear of together are a <em>party</em>: all transient ones are
  * one, the durable ones of each shard are another. Stand-ins belong to none.
  *
- * @param eventLoops how many lanes event loops have
+ * @param eventLoops how many delivery loops event loops have
  * @param shards how many shards there are
  */
 public record DeliveryLoops(int eventLoops, int shards) {
@@ -17,7 +17,7 @@ public record DeliveryLoops(int eventLoops, int shards) {
 
     private static final int NO_PARTY = -1;
 
-    /** What a lane stands for. */
+    /** What a delivery loop stands for. */
     public enum Kind {
         /** An event loop with its transient subscribers. */
         EVENT_LOOP,
@@ -29,38 +29,40 @@ public record DeliveryLoops(int eventLoops, int shards) {
         PEER
     }
 
-    public Kind kind(int lane) {
-        if (lane < eventLoops) {
+    public Kind kind(int deliveryLoop) {
+        if (deliveryLoop < eventLoops) {
             return Kind.EVENT_LOOP;
         }
-        if (lane < eventLoops + shards) {
+        if (deliveryLoop < eventLoops + shards) {
             return Kind.SHARD;
         }
-        return lane < eventLoops + 2 * shards ? Kind.FAR_SHARD : Kind.PEER;
+        return deliveryLoop < eventLoops + 2 * shards ? Kind.FAR_SHARD : Kind.PEER;
     }
 
-    /** The lane of a shard's own subscribers. */
-    public int shardLane(int shard) {
+    /** The delivery loop of a shard's own subscribers. */
+    public int shardLoop(int shard) {
         return eventLoops + shard;
     }
 
-    /** The lane of the stand-in for a shard. */
-    public int farLane(int shard) {
+    /** The delivery loop of the stand-in for a shard. */
+    public int remoteShardLoop(int shard) {
         return eventLoops + shards + shard;
     }
 
-    /** The lane of the stand-in for another node; these have an index from 0 without bound. */
-    public int peerLane(int peer) {
+    /**
+     * The delivery loop of the stand-in for another node; these have an index from 0 without bound.
+     */
+    public int peerLoop(int peer) {
         return eventLoops + 2 * shards + peer;
     }
 
-    /** The shard of a lane that stands for one, led here or not. */
-    public int shardOf(int lane) {
-        return switch (kind(lane)) {
-            case SHARD -> lane - eventLoops;
-            case FAR_SHARD -> lane - eventLoops - shards;
+    /** The shard of a delivery loop that stands for one, led here or not. */
+    public int shardOf(int deliveryLoop) {
+        return switch (kind(deliveryLoop)) {
+            case SHARD -> deliveryLoop - eventLoops;
+            case FAR_SHARD -> deliveryLoop - eventLoops - shards;
             case EVENT_LOOP, PEER ->
-                    throw new IllegalArgumentException("lane " + lane + " is no shard's");
+                    throw new IllegalArgumentException("loop " + deliveryLoop + " is no shard's");
         };
     }
 
@@ -74,11 +76,11 @@ public record DeliveryLoops(int eventLoops, int shards) {
         return 1 + shards;
     }
 
-    /** The party of the subscribers on a lane; negative if they have none. */
-    int partyOfLane(int lane) {
-        return switch (kind(lane)) {
+    /** The party of the subscribers on a delivery loop; negative if they have none. */
+    int partyOfLoop(int deliveryLoop) {
+        return switch (kind(deliveryLoop)) {
             case EVENT_LOOP -> TRANSIENTS;
-            case SHARD -> partyOf(lane - eventLoops);
+            case SHARD -> partyOf(deliveryLoop - eventLoops);
             case FAR_SHARD, PEER -> NO_PARTY;
         };
     }

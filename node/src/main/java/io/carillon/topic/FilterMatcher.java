@@ -15,7 +15,7 @@ public final class FilterMatcher {
     private static final Subscriber ANYBODY =
             new Subscriber() {
                 @Override
-                public int lane() {
+                public int deliveryLoop() {
                     return 0;
                 }
 

@@ -31,7 +31,7 @@ final class Levels {
     }
 
     /** True if the level is this one character, as both wildcards are. */
-    static boolean is(byte[] path, int from, int to, char wildcard) {
+    static boolean isChar(byte[] path, int from, int to, char wildcard) {
         return to == from + 1 && path[from] == wildcard;
     }
 }

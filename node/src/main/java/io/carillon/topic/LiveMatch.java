@@ -23,7 +23,7 @@ public final class LiveMatch {
     LiveMatch(TopicTrie trie, Topic topic) {
         this.trie = trie;
         this.topic = topic;
-        this.slots = Stamps.slotsOf(topic.utf8());
+        this.slots = MatchVersions.slotsOf(topic.utf8());
     }
 
     public Topic topic() {

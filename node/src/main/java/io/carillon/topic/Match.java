@@ -4,42 +4,44 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a message is for: the targets of each lane, and the shared groups of which one member each
- * gets it. A client that is both gets it for both. Immutable, groups' members aside.
+ * The subscribers that a message is for: the targets of each delivery loop, and the shared groups
+ * of which one member each gets it. A client that is both gets it for both. Immutable, groups'
+ * members aside.
  */
 public final class Match {
-    private static final LoopTargets[] NO_LANES = {};
+    private static final LoopTargets[] NO_LOOPS = {};
     private static final SharedGroup[] NO_GROUPS = {};
 
     /** Nobody. */
-    public static final Match NONE = new Match(NO_LANES, NO_GROUPS);
+    public static final Match NONE = new Match(NO_LOOPS, NO_GROUPS);
 
-    private final LoopTargets[] lanes;
+    private final LoopTargets[] deliveryLoops;
     private final SharedGroup[] groups;
 
-    private Match(LoopTargets[] lanes, SharedGroup[] groups) {
-        this.lanes = lanes;
+    private Match(LoopTargets[] deliveryLoops, SharedGroup[] groups) {
+        this.deliveryLoops = deliveryLoops;
         this.groups = groups;
     }
 
     static Match of(Target target) {
-        LoopTargets lane = new LoopTargets(target.subscriber().lane(), Targets.of(target));
-        return new Match(new LoopTargets[] {lane}, NO_GROUPS);
+        LoopTargets deliveryLoop =
+                new LoopTargets(target.subscriber().deliveryLoop(), Targets.of(target));
+        return new Match(new LoopTargets[] {deliveryLoop}, NO_GROUPS);
     }
 
     public boolean isEmpty() {
-        return lanes.length == 0 && groups.length == 0;
+        return deliveryLoops.length == 0 && groups.length == 0;
     }
 
-    /** One entry per lane with targets, in no order; never to be written to. */
-    public LoopTargets[] lanes() {
-        return lanes;
+    /** One entry per delivery loop with targets, in no order; never to be written to. */
+    public LoopTargets[] deliveryLoops() {
+        return deliveryLoops;
     }
 
-    /** The targets of one lane, perhaps none. */
-    public Targets targets(int lane) {
-        int index = indexOf(lane);
-        return index < 0 ? Targets.NONE : lanes[index].targets();
+    /** The targets of one delivery loop, perhaps none. */
+    public Targets targets(int deliveryLoop) {
+        int index = indexOf(deliveryLoop);
+        return index < 0 ? Targets.NONE : deliveryLoops[index].targets();
     }
 
     /** The shared groups; never to be written to. */
@@ -47,25 +49,25 @@ public final class Match {
         return groups;
     }
 
-    /** The number of targets in all lanes. */
+    /** The number of targets in all delivery loops. */
     public int targetCount() {
         int count = 0;
-        for (LoopTargets lane : lanes) {
-            count += lane.targets().size();
+        for (LoopTargets deliveryLoop : deliveryLoops) {
+            count += deliveryLoop.targets().size();
         }
         return count;
     }
 
     /** The target of a subscriber, or null; shared groups are not searched. */
     public @Nullable Target find(Subscriber subscriber) {
-        int index = indexOf(subscriber.lane());
-        return index < 0 ? null : lanes[index].targets().find(subscriber);
+        int index = indexOf(subscriber.deliveryLoop());
+        return index < 0 ? null : deliveryLoops[index].targets().find(subscriber);
     }
 
     /** True if a target is of this party. */
     boolean hasTargets(DeliveryLoops layout, int party) {
-        for (LoopTargets each : lanes) {
-            if (layout.partyOfLane(each.lane()) == party) {
+        for (LoopTargets each : deliveryLoops) {
+            if (layout.partyOfLoop(each.deliveryLoop()) == party) {
                 return true;
             }
         }
@@ -74,29 +76,33 @@ public final class Match {
 
     /** This, with the target in place of the one its subscriber had. */
     Match with(Target target) {
-        int lane = target.subscriber().lane();
-        int index = indexOf(lane);
+        int deliveryLoop = target.subscriber().deliveryLoop();
+        int index = indexOf(deliveryLoop);
         return index < 0
-                ? new Match(added(lanes, new LoopTargets(lane, Targets.of(target))), groups)
-                : withLane(index, lanes[index].targets().with(target));
+                ? new Match(
+                        added(deliveryLoops, new LoopTargets(deliveryLoop, Targets.of(target))),
+                        groups)
+                : withLoop(index, deliveryLoops[index].targets().with(target));
     }
 
     /** This without the target of a subscriber. */
     Match without(Subscriber subscriber) {
-        int index = indexOf(subscriber.lane());
+        int index = indexOf(subscriber.deliveryLoop());
         if (index < 0) {
             return this;
         }
-        Targets fewer = lanes[index].targets().without(subscriber);
-        return fewer.size() > 0 ? withLane(index, fewer) : new Match(removed(lanes, index), groups);
+        Targets fewer = deliveryLoops[index].targets().without(subscriber);
+        return fewer.size() > 0
+                ? withLoop(index, fewer)
+                : new Match(removed(deliveryLoops, index), groups);
     }
 
     Match with(SharedGroup group) {
-        return new Match(lanes, added(groups, group));
+        return new Match(deliveryLoops, added(groups, group));
     }
 
     Match without(SharedGroup group) {
-        return new Match(lanes, removed(groups, Arrays.asList(groups).indexOf(group)));
+        return new Match(deliveryLoops, removed(groups, Arrays.asList(groups).indexOf(group)));
     }
 
     /** The shared group of that name, or null. Within one filter the name is unique. */
@@ -111,20 +117,26 @@ public final class Match {
 
     /** The one target, or null if there are more, or none, or groups. */
     @Nullable Target sole() {
-        boolean sole = groups.length == 0 && lanes.length == 1 && lanes[0].targets().size() == 1;
-        return sole ? anyOf(lanes[0].targets()) : null;
+        boolean sole =
+                groups.length == 0
+                        && deliveryLoops.length == 1
+                        && deliveryLoops[0].targets().size() == 1;
+        return sole ? anyOf(deliveryLoops[0].targets()) : null;
     }
 
     /** This and that, with one merged target for a subscriber that is in both. */
     Match union(Match other) {
         Match union = this;
-        for (LoopTargets lane : other.lanes) {
-            int index = union.indexOf(lane.lane());
+        for (LoopTargets deliveryLoop : other.deliveryLoops) {
+            int index = union.indexOf(deliveryLoop.deliveryLoop());
             union =
                     index < 0
-                            ? new Match(added(union.lanes, lane), union.groups)
-                            : union.withLane(
-                                    index, union.lanes[index].targets().union(lane.targets()));
+                            ? new Match(added(union.deliveryLoops, deliveryLoop), union.groups)
+                            : union.withLoop(
+                                    index,
+                                    union.deliveryLoops[index]
+                                            .targets()
+                                            .union(deliveryLoop.targets()));
         }
         for (SharedGroup group : other.groups) {
             union = union.with(group);
@@ -132,15 +144,15 @@ public final class Match {
         return union;
     }
 
-    private Match withLane(int index, Targets targets) {
-        LoopTargets[] changed = lanes.clone();
-        changed[index] = new LoopTargets(lanes[index].lane(), targets);
+    private Match withLoop(int index, Targets targets) {
+        LoopTargets[] changed = deliveryLoops.clone();
+        changed[index] = new LoopTargets(deliveryLoops[index].deliveryLoop(), targets);
         return new Match(changed, groups);
     }
 
-    private int indexOf(int lane) {
-        for (int i = 0; i < lanes.length; i++) {
-            if (lanes[i].lane() == lane) {
+    private int indexOf(int deliveryLoop) {
+        for (int i = 0; i < deliveryLoops.length; i++) {
+            if (deliveryLoops[i].deliveryLoop() == deliveryLoop) {
                 return i;
             }
         }

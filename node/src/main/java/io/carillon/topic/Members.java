@@ -67,11 +67,11 @@ final class Members extends SharedGroup {
 
     /** {@inheritDoc} It is nobody's turn: who is asked for was chosen before. */
     @Override
-    @Nullable Target pickAt(int lane) {
+    @Nullable Target pickAt(int deliveryLoop) {
         Target found = null;
         for (Target[] chunk : members.chunks()) {
             for (Target member : chunk) {
-                if (member.subscriber().lane() == lane
+                if (member.subscriber().deliveryLoop() == deliveryLoop
                         && (found == null || !found.subscriber().online())) {
                     found = member;
                 }

@@ -29,7 +29,7 @@ final class Node {
         return hash;
     }
 
-    boolean is(int hash, byte[] path, int from, int to) {
+    boolean hasLevel(int hash, byte[] path, int from, int to) {
         return this.hash == hash && Arrays.equals(level, 0, level.length, path, from, to);
     }
 
@@ -42,16 +42,16 @@ final class Node {
     /** True if a subscription that is not shared ends here. */
     boolean hasTargets() {
         Object now = content;
-        return now instanceof Match match ? match.lanes().length > 0 : now != null;
+        return now instanceof Match match ? match.deliveryLoops().length > 0 : now != null;
     }
 
     /** True if a subscription of the party that is not shared ends here. */
-    boolean hasTargets(DeliveryLoops lanes, int party) {
+    boolean hasTargets(DeliveryLoops deliveryLoops, int party) {
         Object now = content;
         if (now instanceof Target sole) {
-            return lanes.partyOfLane(sole.subscriber().lane()) == party;
+            return deliveryLoops.partyOfLoop(sole.subscriber().deliveryLoop()) == party;
         }
-        return now instanceof Match several && several.hasTargets(lanes, party);
+        return now instanceof Match several && several.hasTargets(deliveryLoops, party);
     }
 
     /** The target of a subscriber, or null; shared groups are not searched. */
@@ -104,7 +104,7 @@ final class Node {
     @Nullable Node literal(int hash, byte[] path, int from, int to) {
         Object now = children;
         if (now instanceof Node sole) {
-            return sole.is(hash, path, from, to) ? sole : null;
+            return sole.hasLevel(hash, path, from, to) ? sole : null;
         }
         return now instanceof Children several ? several.find(hash, path, from, to) : null;
     }
@@ -121,10 +121,10 @@ final class Node {
 
     /** The child of a filter's level, wildcards included, or null. */
     @Nullable Node child(int hash, byte[] path, int from, int to) {
-        if (Levels.is(path, from, to, '+')) {
+        if (Levels.isChar(path, from, to, '+')) {
             return plus();
         }
-        return Levels.is(path, from, to, '#') ? rest() : literal(hash, path, from, to);
+        return Levels.isChar(path, from, to, '#') ? rest() : literal(hash, path, from, to);
     }
 
     /** Hands over each child, wildcards included. */
@@ -189,6 +189,6 @@ final class Node {
     }
 
     private boolean isLevel(char wildcard) {
-        return Levels.is(level, 0, level.length, wildcard);
+        return Levels.isChar(level, 0, level.length, wildcard);
     }
 }

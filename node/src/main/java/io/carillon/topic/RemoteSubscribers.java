@@ -14,7 +14,7 @@ public abstract class RemoteSubscribers implements Subscriber {
     private static final SubscriptionOptions EVERYTHING =
             new SubscriptionOptions(QoS.EXACTLY_ONCE, false, true, RetainHandling.NEVER);
 
-    private final int lane;
+    private final int deliveryLoop;
     private final String name;
     private final Target target;
 
@@ -24,8 +24,8 @@ public abstract class RemoteSubscribers implements Subscriber {
      * @param name tells people whom it stands for
      */
     @SuppressWarnings("this-escape") // the target keeps it, and asks it nothing yet
-    protected RemoteSubscribers(int lane, String name) {
-        this.lane = lane;
+    protected RemoteSubscribers(int deliveryLoop, String name) {
+        this.deliveryLoop = deliveryLoop;
         this.name = name;
         this.target = new Target(this);
     }
@@ -41,8 +41,8 @@ public abstract class RemoteSubscribers implements Subscriber {
     }
 
     @Override
-    public final int lane() {
-        return lane;
+    public final int deliveryLoop() {
+        return deliveryLoop;
     }
 
     /** The name: a stand-in is no client. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Members change inside the trie's writer lock; any thread may pick.
  */
-public abstract sealed class SharedGroup permits Members, SpreadGroup {
+public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
     private final TopicFilter filter;
 
     SharedGroup(TopicFilter filter) {
@@ -32,8 +32,8 @@ public abstract sealed class SharedGroup permits Members, SpreadGroup {
      */
     public abstract @Nullable Target pick(@Nullable Subscriber exclude);
 
-    /** A member at that lane, or of its party; one that is connected, or else any. */
-    abstract @Nullable Target pickAt(int lane);
+    /** A member at that delivery loop, or of its party; one that is connected, or else any. */
+    abstract @Nullable Target pickAt(int deliveryLoop);
 
     /** Hands over each member, and each stand-in. */
     public abstract void forEach(Consumer<Target> action);

@@ -41,7 +41,7 @@ public final class TopicSets {
     }
 
     /** Whether there is a topic that is in the sets of both filters. */
-    public static boolean meet(String one, String other) {
+    public static boolean overlap(String one, String other) {
         if (isReserved(one) && startsWithWildcard(other)
                 || isReserved(other) && startsWithWildcard(one)) {
             return false;

@@ -23,7 +23,7 @@ public final class TopicTrie {
     private final Object writing = new Object();
     private final Writer writer;
     private final Tree tree;
-    private final Stamps stamps;
+    private final MatchVersions stamps;
     private final AtomicLong version;
     private final boolean hasPeers;
 
@@ -33,8 +33,8 @@ public final class TopicTrie {
     }
 
     /** The trie of a node with peers, which are told what the listener hears. */
-    public TopicTrie(DeliveryLoops lanes, FilterListener listener) {
-        this(new Writer(lanes, listener), true);
+    public TopicTrie(DeliveryLoops deliveryLoops, FilterListener listener) {
+        this(new Writer(deliveryLoops, listener), true);
     }
 
     private TopicTrie(Writer writer, boolean hasPeers) {
@@ -67,8 +67,8 @@ public final class TopicTrie {
     }
 
     /** The subscriptions themselves, for people. */
-    public Directory directory() {
-        return new Directory(tree);
+    public SubscriptionIndex directory() {
+        return new SubscriptionIndex(tree);
     }
 
     /** False if there is no shared subscription at all, here or elsewhere. */
@@ -205,20 +205,20 @@ public final class TopicTrie {
      */
     public @Nullable Target pickHere(
             TopicFilter sharedFilter, int party, @Nullable Subscriber exclude) {
-        return group(sharedFilter) instanceof SpreadGroup group
+        return group(sharedFilter) instanceof ClusterSharedGroup group
                 ? group.pickHere(party, exclude)
                 : null;
     }
 
     /**
-     * A member at that lane, for a message of this shared subscription that is for nobody else. One
-     * that is connected, or else any.
+     * A member at that delivery loop, for a message of this shared subscription that is for nobody
+     * else. One that is connected, or else any.
      *
      * @return null if there is none (any more)
      */
-    public @Nullable Target pickAt(TopicFilter sharedFilter, int lane) {
+    public @Nullable Target pickAt(TopicFilter sharedFilter, int deliveryLoop) {
         SharedGroup group = group(sharedFilter);
-        return group == null ? null : group.pickAt(lane);
+        return group == null ? null : group.pickAt(deliveryLoop);
     }
 
     private @Nullable SharedGroup group(TopicFilter sharedFilter) {

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Writer {
     final Tree tree = new Tree();
-    final Stamps stamps = new Stamps();
+    final MatchVersions stamps = new MatchVersions();
     final AtomicLong version = new AtomicLong();
 
     /** Null on a node that is alone: nobody listens, and nobody stands in. */
-    private final @Nullable DeliveryLoops lanes;
+    private final @Nullable DeliveryLoops deliveryLoops;
 
     private final FilterListener listener;
     private long subscriptions;
@@ -25,8 +25,8 @@ final class Writer {
     /** Changed by the writer alone, read by any thread. */
     private volatile int groups;
 
-    Writer(@Nullable DeliveryLoops lanes, FilterListener listener) {
-        this.lanes = lanes;
+    Writer(@Nullable DeliveryLoops deliveryLoops, FilterListener listener) {
+        this.deliveryLoops = deliveryLoops;
         this.listener = listener;
     }
 
@@ -72,7 +72,8 @@ final class Writer {
     /** Has so many members elsewhere from now on; false if the group had some of the stand-in. */
     boolean add(RemoteShare share, TopicFilter filter, String name, byte[] pattern) {
         boolean isNew =
-                groupAt(tree.grow(pattern), name, filter, pattern) instanceof SpreadGroup group
+                groupAt(tree.grow(pattern), name, filter, pattern)
+                                instanceof ClusterSharedGroup group
                         && group.put(share);
         if (isNew) {
             count(share.target().subscriber(), filter, 1);
@@ -98,7 +99,7 @@ final class Writer {
     /** A durable member of a group has connected or disconnected. */
     void onlineChanged(Subscriber subscriber, String name, byte[] pattern) {
         Node node = tree.find(pattern);
-        if (node != null && node.group(name) instanceof SpreadGroup group) {
+        if (node != null && node.group(name) instanceof ClusterSharedGroup group) {
             group.onlineChanged(subscriber);
             tellMembers(group, subscriber);
         }
@@ -111,7 +112,8 @@ final class Writer {
         }
         boolean first = !node.hasTargets();
         int party = partyOf(target.subscriber());
-        boolean firstOfParty = lanes != null && party >= 0 && !node.hasTargets(lanes, party);
+        boolean firstOfParty =
+                deliveryLoops != null && party >= 0 && !node.hasTargets(deliveryLoops, party);
         node.put(target);
         changed(pattern);
         filters += first ? 1 : 0;
@@ -129,7 +131,7 @@ final class Writer {
         changed(pattern);
         filters -= node.hasTargets() ? 0 : 1;
         int party = partyOf(subscriber);
-        if (lanes != null && party >= 0 && !node.hasTargets(lanes, party)) {
+        if (deliveryLoops != null && party >= 0 && !node.hasTargets(deliveryLoops, party)) {
             listener.last(party, filter);
         }
         return true;
@@ -140,7 +142,10 @@ final class Writer {
         if (known != null) {
             return known;
         }
-        SharedGroup group = lanes == null ? new Members(filter) : new SpreadGroup(filter, lanes);
+        SharedGroup group =
+                deliveryLoops == null
+                        ? new Members(filter)
+                        : new ClusterSharedGroup(filter, deliveryLoops);
         node.add(group);
         changed(pattern);
         filters++;
@@ -165,14 +170,14 @@ final class Writer {
 
     private void tellMembers(SharedGroup group, Subscriber subscriber) {
         int party = partyOf(subscriber);
-        if (party >= 0 && group instanceof SpreadGroup spread) {
+        if (party >= 0 && group instanceof ClusterSharedGroup spread) {
             listener.members(
                     party, group.filter(), spread.count(party, true), spread.count(party, false));
         }
     }
 
     private int partyOf(Subscriber subscriber) {
-        return lanes == null ? -1 : lanes.partyOfLane(subscriber.lane());
+        return deliveryLoops == null ? -1 : deliveryLoops.partyOfLoop(subscriber.deliveryLoop());
     }
 
     private void count(int moreGroups) {

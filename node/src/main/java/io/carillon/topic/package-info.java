@@ -8,9 +8,9 @@
  *   <li>A {@link io.carillon.topic.Target} is made once per subscription, and a node with several
  *       holds the finished match: where one filter matches, a publish costs a walk and no copy,
  *       whatever the number of subscribers. Only where several filters match are they merged.
- *   <li>Matches are persistent: a change copies one chunk of one lane. So a match handed to another
- *       loop stays as it was, and a subscribe to a filter with a million subscribers copies some
- *       kilobytes.
+ *   <li>Matches are persistent: a change copies one chunk of one delivery loop. So a match handed
+ *       to another loop stays as it was, and a subscribe to a filter with a million subscribers
+ *       copies some kilobytes.
  *   <li>A walk reads the version before and after itself and is repeated if it differs: otherwise a
  *       client that subscribes to {@code a/b} and then leaves {@code a/+} could be missed by a walk
  *       that saw the one before and the other after.
@@ -19,12 +19,12 @@
  *       other levels do not make it walk. It keeps no match of many targets: ten thousand
  *       publishers with a private merge of a hundred thousand targets each would not fit in memory.
  *   <li>On a node with peers a {@link io.carillon.topic.RemoteSubscribers} stands for subscribers
- *       elsewhere, at a lane of its own ({@link io.carillon.topic.DeliveryLoops}), and a {@link
- *       io.carillon.topic.FilterListener} hears what each party of subscribers here wants. A
+ *       elsewhere, at a delivery loop of its own ({@link io.carillon.topic.DeliveryLoops}), and a
+ *       {@link io.carillon.topic.FilterListener} hears what each party of subscribers here wants. A
  *       stand-in has one target for all its filters, so a route is a path and nothing else.
- *   <li>A shared subscription on such a node ({@code SpreadGroup}) has a share for each party here
- *       and for each stand-in, which get messages by the number of their members; within a party
- *       members take turns. A node that is alone has {@code Members} and nothing of that.
+ *   <li>A shared subscription on such a node ({@code ClusterSharedGroup}) has a share for each
+ *       party here and for each stand-in, which get messages by the number of their members; within
+ *       a party members take turns. A node that is alone has {@code Members} and nothing of that.
  * </ul>
  *
  * <h2>Memory</h2>

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.config.AnonymousPolicy;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.carillon.auth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.carillon.config.ClientIdPolicy;
+import io.carillon.config.auth.ClientIdPolicy;
 import io.carillon.mqtt.packet.ReasonCode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

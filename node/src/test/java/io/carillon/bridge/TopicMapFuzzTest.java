@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.carillon.config.BridgeTopic;
+import io.carillon.config.bridge.BridgeTopic;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -56,7 +56,7 @@ class TopicMapFuzzTest {
         Optional<Topic> there = map(TopicMappings.out(List.of(rule))).rename(topic);
         if (there.isPresent()) {
             assertTrue(TopicSets.matches(lines[1] + lines[0], topic.name()));
-            Optional<Topic> back = map(TopicMappings.in(List.of(rule))).rename(there.get());
+            Optional<Topic> back = map(TopicMappings.inbound(List.of(rule))).rename(there.get());
             // A name that begins with $ does not match a wildcard there.
             assertTrue(back.isPresent() || there.get().isReserved(), there + " does not come back");
             back.ifPresent(same -> assertEquals(topic, same));

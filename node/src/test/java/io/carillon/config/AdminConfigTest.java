@@ -3,6 +3,7 @@ package io.carillon.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.node.AdminTlsConfig;
 import io.carillon.pem.KeyPassword;
 import java.nio.file.Files;
 import java.nio.file.Path;

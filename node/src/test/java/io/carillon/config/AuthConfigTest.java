@@ -2,6 +2,7 @@ package io.carillon.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.config.auth.AnonymousPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

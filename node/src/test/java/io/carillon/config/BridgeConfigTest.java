@@ -3,7 +3,9 @@ package io.carillon.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.config.BridgeTopic.Direction;
+import io.carillon.config.bridge.BridgeConfig;
+import io.carillon.config.bridge.BridgeTopic;
+import io.carillon.config.bridge.BridgeTopic.Direction;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,12 @@ package io.carillon.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.cluster.AddressConfig;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.cluster.DiscoveryConfig;
+import io.carillon.config.cluster.PeerTlsConfig;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
 import io.carillon.pem.KeyPassword;
 import java.nio.file.Files;
 import java.nio.file.Path;

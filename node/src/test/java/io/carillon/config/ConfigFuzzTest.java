@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.ValueType;
 import io.carillon.testing.Cost;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

@@ -2,6 +2,24 @@ package io.carillon.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.config.auth.AuthConfig;
+import io.carillon.config.auth.CertificateConfig;
+import io.carillon.config.auth.CertificateName;
+import io.carillon.config.auth.ClientIdPolicy;
+import io.carillon.config.auth.TakeoverPolicy;
+import io.carillon.config.cluster.AddressConfig;
+import io.carillon.config.cluster.DiscoveryConfig;
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.listener.ListenerType;
+import io.carillon.config.listener.MqttSnConfig;
+import io.carillon.config.node.AdminConfig;
+import io.carillon.config.node.LogConfig;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Section;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

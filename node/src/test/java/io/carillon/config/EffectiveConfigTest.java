@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.listener.TlsConfig;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.NodeKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

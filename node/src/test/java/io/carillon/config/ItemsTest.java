@@ -3,6 +3,12 @@ package io.carillon.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.auth.JwtKeys;
+import io.carillon.config.bridge.BridgeTopic;
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Items;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.source.YamlSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

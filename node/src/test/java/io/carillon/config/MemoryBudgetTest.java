@@ -3,6 +3,8 @@ package io.carillon.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.StorageKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

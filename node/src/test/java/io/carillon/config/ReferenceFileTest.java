@@ -3,6 +3,9 @@ package io.carillon.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Section;
 import io.carillon.generated.GeneratedFile;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,9 @@
 package io.carillon.config;
 
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.listener.ListenerKeys;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Section;
 import io.carillon.generated.GeneratedFile;
 import java.util.ArrayList;
 import java.util.List;

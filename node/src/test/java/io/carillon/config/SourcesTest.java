@@ -3,6 +3,16 @@ package io.carillon.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.listener.ListenerType;
+import io.carillon.config.listener.TlsKeys;
+import io.carillon.config.node.HttpKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.source.YamlSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigReader;
-import io.carillon.config.DiscoveryConfig;
-import io.carillon.config.NodeKeys;
+import io.carillon.config.cluster.DiscoveryConfig;
+import io.carillon.config.node.NodeKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -4,11 +4,11 @@ import static java.util.stream.Collectors.toCollection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.config.BindAddress;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.HttpKeys;
-import io.carillon.config.ListenerConfig;
-import io.carillon.config.NodeKeys;
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.node.HttpKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
 import io.kubernetes.client.custom.IntOrString;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerPort;

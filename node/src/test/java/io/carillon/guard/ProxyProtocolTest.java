@@ -85,7 +85,7 @@ final class ProxyProtocolTest {
         }
     }
 
-    /** Whoever may not say where clients are can say what he wants. */
+    /** A header from outside the proxies' networks counts for nothing. */
     @Test
     void aLyingHeaderDoesNoHarm() throws Exception {
         byte[] lie = "PROXY TCP4 127.0.0.1 127.0.0.1 5000 1883\r\n".getBytes(US_ASCII);

@@ -21,7 +21,8 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
-import io.carillon.net.lane.NetCount;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.loop.NetCount;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -103,10 +104,10 @@ final class ConnectTest {
     void anOverloadedNodeRefusesClientsAndKeepsThoseThatItHas() {
         TestBroker broker = new TestBroker(limits);
         TestClient known = broker.open().in(MqttVersion.V5, "known");
-        broker.lanes.relieve(true, false);
+        broker.deliveryLoops.shedLoad(true, false);
         refuses(broker, connect(MqttVersion.V5, "new"), ReasonCode.SERVER_BUSY);
         known.send(new Pingreq()).expect(new Pingresp());
-        broker.lanes.relieve(false, false);
+        broker.deliveryLoops.shedLoad(false, false);
         broker.open().in(MqttVersion.V5, "new");
     }
 

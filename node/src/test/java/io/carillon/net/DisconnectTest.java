@@ -18,7 +18,7 @@ import io.carillon.mqtt.packet.Pingresp;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
-import io.carillon.net.lane.NetCount;
+import io.carillon.net.loop.NetCount;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,7 +104,7 @@ final class DisconnectTest {
         assertEquals(new FakeSessions.Detached("c", 1, true, -1), detached());
     }
 
-    /** Who is refused is refused, with all that came behind his CONNECT. */
+    /** A refusal holds for all that came behind the CONNECT. */
     @Test
     void takesNothingOfAClientThatIsNotLetIn() {
         broker.access.later = true;

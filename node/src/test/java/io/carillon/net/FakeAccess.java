@@ -109,7 +109,7 @@ final class FakeAccess implements Authorizer, EnhancedAuthenticator, BanCheck {
         return !topic.name().startsWith(withheld);
     }
 
-    /** From now on nobody gets these topics, whatever he has subscribed to. */
+    /** From now on nobody gets these topics, whatever the subscriptions. */
     void withhold(String start) {
         withheld = start;
         generation++;

@@ -3,9 +3,9 @@ package io.carillon.net;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.net.lane.EventLoopDeliveries;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
+import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
@@ -23,14 +23,14 @@ final class FakeRouter implements MessageRouter {
     boolean held;
     boolean failing;
     private final TopicTrie topics;
-    private EventLoopDeliveries lanes;
+    private EventLoopDeliveries deliveryLoops;
 
     FakeRouter(TopicTrie topics) {
         this.topics = topics;
     }
 
-    void lanes(EventLoopDeliveries lanes) {
-        this.lanes = lanes;
+    void deliveryLoops(EventLoopDeliveries deliveryLoops) {
+        this.deliveryLoops = deliveryLoops;
     }
 
     @Override
@@ -39,8 +39,11 @@ final class FakeRouter implements MessageRouter {
             throw new IllegalStateException("as the test wants it");
         }
         published.add(publication);
-        for (LoopTargets lane : match.lanes()) {
-            lanes.lanes().get(lane.lane()).handOut(publication, lane.targets(), null);
+        for (LoopTargets deliveryLoop : match.deliveryLoops()) {
+            deliveryLoops
+                    .deliveryLoops()
+                    .get(deliveryLoop.deliveryLoop())
+                    .deliver(publication, deliveryLoop.targets(), null);
         }
         for (SharedGroup group : match.groups()) {
             handOut(publication, group.pick(null));
@@ -61,8 +64,11 @@ final class FakeRouter implements MessageRouter {
 
     private void handOut(Publication publication, Target member) {
         if (member != null) {
-            int lane = member.subscriber().lane();
-            lanes.lanes().get(lane).handOut(publication, Targets.of(member), null);
+            int deliveryLoop = member.subscriber().deliveryLoop();
+            deliveryLoops
+                    .deliveryLoops()
+                    .get(deliveryLoop)
+                    .deliver(publication, Targets.of(member), null);
         }
     }
 }

@@ -12,7 +12,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions;
-import io.carillon.net.lane.NetCount;
+import io.carillon.net.loop.NetCount;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -27,7 +27,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
-import io.carillon.net.lane.NetCount;
+import io.carillon.net.connection.PublishRate;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.publish.BridgeProperty;
 import io.netty.buffer.Unpooled;
 import java.util.HexFormat;
 import java.util.List;
@@ -111,11 +113,11 @@ final class PublishTest {
         TestBroker broker = new TestBroker();
         TestClient client = broker.open().in(MqttVersion.V5, "c");
         TestClient listener = broker.open().in(MqttVersion.V5, "d");
-        broker.lanes.relieve(true, true);
+        broker.deliveryLoops.shedLoad(true, true);
         client.send(publish("a", "1", QoS.AT_LEAST_ONCE, 1)).expect(Puback.class);
         client.send(publish("a", "2", QoS.AT_LEAST_ONCE, 2)).expectNothing();
         listener.send(new Pingreq()).expect(new Pingresp());
-        broker.lanes.relieve(false, false);
+        broker.deliveryLoops.shedLoad(false, false);
         broker.pass(10);
         client.expect(Puback.class);
     }

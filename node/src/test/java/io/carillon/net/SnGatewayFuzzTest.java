@@ -10,7 +10,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.net.lane.NetCount;
+import io.carillon.net.loop.NetCount;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.codec.SnPackets;
 import io.netty.buffer.ByteBuf;

@@ -32,7 +32,7 @@ final class SnGatewayTest {
     void fallsAsleepOnAnOverloadedNode() {
         sensors.play(CONNECT_WITH_WILL);
         sensors.broker.sessions.sessionPresent = true;
-        sensors.broker.lanes.relieve(true, false);
+        sensors.broker.deliveryLoops.shedLoad(true, false);
         sensors.play(
                 """
                 > 04 18 00 3C                                 # DISCONNECT for 60 s

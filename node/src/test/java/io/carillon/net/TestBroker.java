@@ -2,10 +2,12 @@ package io.carillon.net;
 
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.codec.DecoderLimits;
-import io.carillon.net.lane.EventLoopDeliveries;
-import io.carillon.net.lane.EventLoopDelivery;
-import io.carillon.net.lane.LoopMemory;
-import io.carillon.net.lane.NetCount;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.LoopMemory;
+import io.carillon.net.loop.NetCount;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.concurrent.MockTicker;
@@ -39,7 +41,7 @@ final class TestBroker {
     final List<Runnable> barrier = new ArrayList<>();
     boolean barrierUp;
     final LoopMemory memory = new LoopMemory(1 << 20, Long.MAX_VALUE, 1 << 20);
-    final EventLoopDeliveries lanes;
+    final EventLoopDeliveries deliveryLoops;
     final ConnectionFactory factory;
     private final List<EmbeddedChannel> channels = new ArrayList<>();
     private final List<TestClient> clients = new ArrayList<>();
@@ -55,14 +57,14 @@ final class TestBroker {
             channels.add(channel);
             loops.add(new EventLoopDelivery(i, channel.eventLoop(), 1 << 16, memory));
         }
-        lanes = new EventLoopDeliveries(loops);
-        router.lanes(lanes);
+        deliveryLoops = new EventLoopDeliveries(loops);
+        router.deliveryLoops(deliveryLoops);
         factory =
                 new ConnectionFactory(
                         new Broker(
                                 limits.build(),
                                 DECODER_LIMITS,
-                                lanes,
+                                deliveryLoops,
                                 topics,
                                 router,
                                 sessions,
@@ -119,6 +121,6 @@ final class TestBroker {
     }
 
     long count(NetCount count) {
-        return lanes.count(count);
+        return deliveryLoops.count(count);
     }
 }

@@ -1,6 +1,8 @@
 package io.carillon.net;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.net.connection.ClientLimits;
+import io.carillon.net.connection.PublishRate;
 import io.carillon.session.QueueLimits;
 
 /** The limits of a test, one by one. */

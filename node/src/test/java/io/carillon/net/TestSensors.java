@@ -3,6 +3,7 @@ package io.carillon.net;
 import io.carillon.address.AddressGroups;
 import io.carillon.auth.BanCheck;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.sn.SnCounts;
 import io.carillon.net.sn.SnGateway;
 import io.carillon.net.sn.SnSettings;
@@ -97,7 +98,7 @@ final class TestSensors {
                         3_600,
                         false),
                 counts,
-                broker.lanes,
+                broker.deliveryLoops,
                 new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {

@@ -7,8 +7,8 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.net.lane.NetCount;
-import io.carillon.net.lane.PacketCounts.Kind;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.PacketCounts.Kind;
 import io.carillon.timing.Durations;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,15 +26,15 @@ final class TrafficCountsTest {
         writer.send(publish("a", "xyz", QoS.EXACTLY_ONCE, 1));
         reader.expect(Publish.class);
         reader.expect(Publish.class);
-        assertEquals(2, broker.lanes.received(Kind.CONNECT));
-        assertEquals(2, broker.lanes.sent(Kind.CONNACK));
-        assertEquals(1, broker.lanes.received(Kind.SUBSCRIBE));
-        assertEquals(1, broker.lanes.received(Kind.PUBLISH_QOS_0));
-        assertEquals(1, broker.lanes.received(Kind.PUBLISH_QOS_2));
-        assertEquals(1, broker.lanes.sent(Kind.PUBLISH_QOS_0));
-        assertEquals(1, broker.lanes.sent(Kind.PUBLISH_QOS_1));
-        assertEquals(6, broker.lanes.payloadBytesReceived());
-        assertEquals(6, broker.lanes.payloadBytesSent());
+        assertEquals(2, broker.deliveryLoops.received(Kind.CONNECT));
+        assertEquals(2, broker.deliveryLoops.sent(Kind.CONNACK));
+        assertEquals(1, broker.deliveryLoops.received(Kind.SUBSCRIBE));
+        assertEquals(1, broker.deliveryLoops.received(Kind.PUBLISH_QOS_0));
+        assertEquals(1, broker.deliveryLoops.received(Kind.PUBLISH_QOS_2));
+        assertEquals(1, broker.deliveryLoops.sent(Kind.PUBLISH_QOS_0));
+        assertEquals(1, broker.deliveryLoops.sent(Kind.PUBLISH_QOS_1));
+        assertEquals(6, broker.deliveryLoops.payloadBytesReceived());
+        assertEquals(6, broker.deliveryLoops.payloadBytesSent());
         assertEquals(1, broker.count(NetCount.IN_FLIGHT));
         reader.send(new Puback(1));
         assertEquals(0, broker.count(NetCount.IN_FLIGHT));
@@ -49,8 +49,8 @@ final class TrafficCountsTest {
             writer.send(publish("a", "x", QoS.AT_LEAST_ONCE, i)).expect(Puback.class);
             reader.expect(Publish.class);
         }
-        assertEquals(2, count(broker.lanes.deliveries()));
-        assertEquals(2, count(broker.lanes.acknowledgements()));
+        assertEquals(2, count(broker.deliveryLoops.deliveries()));
+        assertEquals(2, count(broker.deliveryLoops.acknowledgements()));
     }
 
     private static long count(List<Durations> parts) {

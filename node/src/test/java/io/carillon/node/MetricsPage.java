@@ -3,16 +3,18 @@ package io.carillon.node;
 import static java.util.stream.Collectors.joining;
 
 import io.carillon.auth.password.LoginCounts;
-import io.carillon.cluster.link.LinkStats;
+import io.carillon.cluster.link.peer.LinkStats;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Family;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.PrometheusPage;
 import io.carillon.metrics.Table;
-import io.carillon.net.lane.EventLoopDeliveries;
-import io.carillon.node.cluster.ClusterFigures;
-import io.carillon.shard.ShardMetrics;
+import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.node.cluster.ClusterMetrics;
+import io.carillon.node.telemetry.BridgeMetrics;
+import io.carillon.node.telemetry.LoginMetrics;
+import io.carillon.shard.api.ShardMetrics;
 import io.carillon.timing.Durations;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,23 +57,23 @@ final class MetricsPage {
 
     /** All tables, with a peer, a shard and a bridge that are called {@value #ANY}. */
     static List<Table> tables(
-            EventLoopDeliveries lanes, Supplier<Map<String, List<Durations>>> loopDelays) {
+            EventLoopDeliveries deliveryLoops, Supplier<Map<String, List<Durations>>> loopDelays) {
         LinkStats link =
                 new LinkStats(
                         false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, new Durations());
         List<Table> tables =
                 new ArrayList<>(
-                        ClusterFigures.tables(
+                        ClusterMetrics.tables(
                                 () -> Map.of(ANY, link),
                                 () -> Collections.singletonMap(ANY, null)));
         tables.addAll(
                 Counters.tables(
-                        lanes,
+                        deliveryLoops,
                         new ShardMetrics(),
                         () -> new LogStats(new Durations(), 0, 0),
                         loopDelays));
-        tables.add(LoginFigures.table(new LoginCounts()));
-        tables.add(BridgeFigures.table(Collections.singletonMap(ANY, null)));
+        tables.add(LoginMetrics.table(new LoginCounts()));
+        tables.add(BridgeMetrics.table(Collections.singletonMap(ANY, null)));
         return tables;
     }
 

@@ -50,7 +50,7 @@ final class NamesTest {
                             areOursBut(
                                     // Exceptions of Java that have no message.
                                     "io.carillon.api.cli.connect.Token",
-                                    "io.carillon.net.listen.TlsOutcome",
+                                    "io.carillon.net.listen.tls.TlsOutcome",
                                     // Hazelcast's configuration names a class of Hazelcast's.
                                     "io.carillon.cluster.membership.MemberConfig",
                                     // Hazelcast makes its clock by that.
@@ -71,8 +71,8 @@ final class NamesTest {
                     .that(
                             areOursBut(
                                     // The words of the configuration are its constants.
-                                    "io.carillon.config.BridgeTopic",
-                                    "io.carillon.config.Types",
+                                    "io.carillon.config.bridge.BridgeTopic",
+                                    "io.carillon.config.schema.Types",
                                     "io.carillon.auth.certificate.CertificateCheck",
                                     "io.carillon.net.listen.BoundListener",
                                     // So are those of carillonctl's options and colours.

@@ -9,8 +9,8 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.record.PublishSequence;
-import io.carillon.shard.Publication;
-import io.carillon.shard.ShardMessage.Purpose;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ShardMessage.Purpose;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -29,10 +29,10 @@ import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
-import io.carillon.shard.Publication;
-import io.carillon.shard.ShardMessage.Purpose.Matching;
-import io.carillon.shard.ShardMessage.Purpose.Member;
-import io.carillon.shard.ShardMessage.Purpose.Retaining;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ShardMessage.Purpose.Matching;
+import io.carillon.shard.api.ShardMessage.Purpose.Member;
+import io.carillon.shard.api.ShardMessage.Purpose.Retaining;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -109,10 +109,10 @@ final class PeerCodecTest {
                         Long.MAX_VALUE),
                 new SessionMessage.Reattach(1, "c", user, 1L << 62, true, true, 65_535),
                 new SessionMessage.Detached(3),
-                new SessionMessage.CallRoll(Long.MAX_VALUE, 15),
+                new SessionMessage.ReattachCall(Long.MAX_VALUE, 15),
                 new SessionMessage.AllAnnounced(4, 0),
-                new SessionMessage.AskStanding(5, 15),
-                new SessionMessage.Standing(Long.MAX_VALUE, 1),
+                new SessionMessage.AuditRequest(5, 15),
+                new SessionMessage.AuditDone(Long.MAX_VALUE, 1),
                 new SessionMessage.Command(3, new SessionCommand.Detach(true, -1)),
                 new SessionMessage.Command(3, command),
                 new SessionMessage.Command(3, new SessionCommand.Packets(packets)),
@@ -183,7 +183,7 @@ final class PeerCodecTest {
         Publish publish = new Publish(MESSAGE, QoS.AT_LEAST_ONCE, false, false, 65_536);
         assertUnreadable(new SessionMessage.ToClient(1, List.of(publish)));
         assertUnreadable(new SessionMessage.ToClient(1, List.of(new Puback(65_536))));
-        assertUnreadable(new SessionMessage.CallRoll(1, 65_536));
+        assertUnreadable(new SessionMessage.ReattachCall(1, 65_536));
         assertUnreadable(
                 new SessionMessage.Attach(1, "c", Principal.ANONYMOUS, true, 1L << 32, 1, null, 0));
         assertUnreadable(new PeerMessage.AskRetained("#", List.of(-1), null));

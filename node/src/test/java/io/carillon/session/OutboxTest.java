@@ -379,7 +379,7 @@ class OutboxTest {
         bench.session.attach(16);
         int sent = 0;
         for (int id = 1; id < 1_000; id++) {
-            bench.session.outbox().pump(SessionBench.NOW, bench);
+            bench.session.outbox().sendQueued(SessionBench.NOW, bench);
             sent += bench.take().size();
             bench.session.acknowledge(new Puback(id), bench);
         }
@@ -401,7 +401,7 @@ class OutboxTest {
         bench.session.attach(4);
         int sent = 0;
         for (int id = 1; id < 600; id++) {
-            bench.session.outbox().pump(SessionBench.NOW, bench);
+            bench.session.outbox().sendQueued(SessionBench.NOW, bench);
             sent += bench.take().size();
             bench.session.acknowledge(new Puback(id), bench);
         }

@@ -115,7 +115,7 @@ final class SessionBench implements QueueStore, Effects {
 
     /** What goes out now. */
     List<String> pump() {
-        session.outbox().pump(nowMillis, this);
+        session.outbox().sendQueued(nowMillis, this);
         if (isMemoryFull()) {
             session.outbox().forgetReadAhead();
         }

@@ -11,6 +11,8 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.SessionCommand.Detach;
+import io.carillon.shard.api.SessionLimits;
+import io.carillon.shard.api.ShardSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,10 +35,10 @@ class AttachTest {
         TestClient transientOne = TestClient.ask(node, "t", TRANSIENT);
         TestClient durableOne = TestClient.ask(node, "d", DURABLE);
         node.runWithoutSync();
-        assertFalse(transientOne.outlet.attached.durable());
-        assertNull(durableOne.outlet.attached);
+        assertFalse(transientOne.channel.attached.durable());
+        assertNull(durableOne.channel.attached);
         node.run();
-        assertTrue(durableOne.outlet.attached.durable());
+        assertTrue(durableOne.channel.attached.durable());
     }
 
     /** [MQTT-3.1.4-3] [MQTT3-3.1.4-2] */
@@ -44,9 +46,9 @@ class AttachTest {
     void aSecondConnectionTakesOver() {
         TestClient first = TestClient.durable(node, "c");
         TestClient second = TestClient.durable(node, "c");
-        assertEquals(ReasonCode.SESSION_TAKEN_OVER, first.outlet.closed);
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, first.channel.closed);
         assertTrue(second.sessionPresent());
-        assertTrue(second.outlet.attachment() > first.outlet.attachment());
+        assertTrue(second.channel.attachment() > first.channel.attachment());
         assertEquals(1, node.metrics.takeovers.sum());
         assertEquals(1, node.metrics.sessionsOnline.get());
     }
@@ -58,7 +60,7 @@ class AttachTest {
         TestClient second = TestClient.ask(node, "c", DURABLE);
         TestClient third = TestClient.ask(node, "c", DURABLE);
         node.run();
-        assertNull(second.outlet.attached);
+        assertNull(second.channel.attached);
         assertFalse(third.sessionPresent());
         assertTrue(TestClient.durable(node, "c").sessionPresent());
     }
@@ -67,7 +69,7 @@ class AttachTest {
     void aTransientConnectionTakesOverATransientOne() {
         TestClient first = TestClient.connect(node, "c", TRANSIENT);
         TestClient second = TestClient.connect(node, "c", TRANSIENT);
-        assertEquals(ReasonCode.SESSION_TAKEN_OVER, first.outlet.closed);
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, first.channel.closed);
         assertFalse(second.sessionPresent());
     }
 
@@ -76,18 +78,18 @@ class AttachTest {
     void aConnectionIsLetInWhenTheFormerOneHasEnded() {
         for (TestClient.Options options : List.of(DURABLE, TRANSIENT)) {
             TestClient first = TestClient.connect(node, "c", options);
-            first.outlet.whenClosed = attached -> {}; // its loop is busy
+            first.channel.whenClosed = attached -> {}; // its loop is busy
             TestClient second = TestClient.ask(node, "c", options);
             node.run();
-            assertEquals(ReasonCode.SESSION_TAKEN_OVER, first.outlet.closed);
-            assertNull(second.outlet.attached);
+            assertEquals(ReasonCode.SESSION_TAKEN_OVER, first.channel.closed);
+            assertNull(second.channel.attached);
             TestClient third = TestClient.ask(node, "c", options);
             node.run();
-            assertEquals(ReasonCode.SESSION_TAKEN_OVER, second.outlet.closed);
-            assertNull(third.outlet.attached);
+            assertEquals(ReasonCode.SESSION_TAKEN_OVER, second.channel.closed);
+            assertNull(third.channel.attached);
             first.vanish();
-            assertTrue(third.outlet.isOpen());
-            assertNull(second.outlet.attached);
+            assertTrue(third.channel.isOpen());
+            assertNull(second.channel.attached);
             third.endSession();
         }
     }
@@ -96,10 +98,10 @@ class AttachTest {
     @Test
     void aConnectionThatDoesNotSayThatItHasEndedIsNotWaitedForForEver() {
         TestClient first = TestClient.durable(node, "c");
-        first.outlet.whenClosed = attached -> {};
+        first.channel.whenClosed = attached -> {};
         TestClient second = TestClient.ask(node, "c", DURABLE);
         node.advanceSeconds(8);
-        assertNull(second.outlet.attached);
+        assertNull(second.channel.attached);
         node.advanceSeconds(3);
         assertTrue(second.sessionPresent());
     }
@@ -108,11 +110,11 @@ class AttachTest {
     @Test
     void itIsWaitedForThoughTheClockJumps() {
         TestClient first = TestClient.durable(node, "c");
-        first.outlet.whenClosed = attached -> {};
+        first.channel.whenClosed = attached -> {};
         TestClient second = TestClient.ask(node, "c", DURABLE);
         node.clock.advanceMillis(Duration.ofHours(5).toMillis());
         node.run();
-        assertNull(second.outlet.attached);
+        assertNull(second.channel.attached);
         first.vanish();
         assertTrue(second.sessionPresent());
     }
@@ -128,7 +130,7 @@ class AttachTest {
         first.vanish();
         node.publish("b", "y", QoS.AT_LEAST_ONCE);
         assertEquals(List.of("publish a=x q1 #1 dup"), second.take());
-        assertTrue(second.outlet.isOpen());
+        assertTrue(second.channel.isOpen());
         assertEquals(1, node.metrics.sessionsOnline.get());
     }
 
@@ -137,9 +139,9 @@ class AttachTest {
         TestClient first = TestClient.ask(node, "c", DURABLE);
         TestClient second = TestClient.ask(node, "c", DURABLE);
         node.run();
-        assertEquals(ReasonCode.SESSION_TAKEN_OVER, first.outlet.closed);
-        assertNull(first.outlet.attached);
-        assertTrue(second.outlet.isOpen());
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, first.channel.closed);
+        assertNull(first.channel.attached);
+        assertTrue(second.channel.isOpen());
         assertEquals(1, node.metrics.sessionsOnline.get());
     }
 
@@ -148,16 +150,16 @@ class AttachTest {
         TestClient owner = TestClient.durable(node, "c");
         TestClient other = TestClient.ask(node, "c", DURABLE.user("mallory"));
         node.run();
-        assertEquals(ReasonCode.NOT_AUTHORIZED, other.outlet.refused);
-        assertTrue(owner.outlet.isOpen());
+        assertEquals(ReasonCode.NOT_AUTHORIZED, other.channel.refused);
+        assertTrue(owner.channel.isOpen());
         owner.vanish();
         TestClient anonymous = TestClient.ask(node, "c", DURABLE.user(null).clean());
         node.run();
-        assertEquals(ReasonCode.NOT_AUTHORIZED, anonymous.outlet.refused);
+        assertEquals(ReasonCode.NOT_AUTHORIZED, anonymous.channel.refused);
         node = node.crash();
         TestClient afterwards = TestClient.ask(node, "c", TRANSIENT.user("mallory"));
         node.run();
-        assertEquals(ReasonCode.NOT_AUTHORIZED, afterwards.outlet.refused);
+        assertEquals(ReasonCode.NOT_AUTHORIZED, afterwards.channel.refused);
         assertTrue(TestClient.durable(node, "c").sessionPresent());
     }
 
@@ -177,7 +179,7 @@ class AttachTest {
         for (String user : new String[] {"other", null}) {
             TestClient other = TestClient.ask(node, "c", DURABLE.user(user).clean());
             node.run();
-            assertEquals(ReasonCode.NOT_AUTHORIZED, other.outlet.refused);
+            assertEquals(ReasonCode.NOT_AUTHORIZED, other.channel.refused);
         }
     }
 
@@ -218,12 +220,12 @@ class AttachTest {
         node.run();
         assertTrue(given.join());
         assertFalse(missing.join());
-        assertEquals(connected ? ReasonCode.ADMINISTRATIVE_ACTION : null, former.outlet.closed);
+        assertEquals(connected ? ReasonCode.ADMINISTRATIVE_ACTION : null, former.channel.closed);
         node = node.crash();
         node.publish("a", "x", QoS.AT_LEAST_ONCE);
         TestClient before = TestClient.ask(node, "c", DURABLE);
         node.run();
-        assertEquals(ReasonCode.NOT_AUTHORIZED, before.outlet.refused);
+        assertEquals(ReasonCode.NOT_AUTHORIZED, before.channel.refused);
         TestClient next = TestClient.connect(node, "c", DURABLE.user("next"));
         assertEquals(List.of("publish a=x q1 #1"), next.take());
     }
@@ -243,7 +245,7 @@ class AttachTest {
     void aTransientClientThatHasGoneOwnsNothing() {
         TestClient.connect(node, "c", TRANSIENT).vanish();
         TestClient other = TestClient.connect(node, "c", TRANSIENT.user("other"));
-        assertTrue(other.outlet.isOpen());
+        assertTrue(other.channel.isOpen());
     }
 
     /** [MQTT-3.1.2-4] [MQTT-3.2.2-2] [MQTT3-3.1.2-6] */
@@ -265,7 +267,7 @@ class AttachTest {
         TestClient.durable(node, "c").subscribe("a", QoS.AT_LEAST_ONCE).vanish();
         TestClient clean = TestClient.ask(node, "c", TRANSIENT);
         node.runWithoutSync();
-        assertNull(clean.outlet.attached);
+        assertNull(clean.channel.attached);
         node.run();
         assertFalse(clean.sessionPresent());
         node = node.crash();
@@ -331,7 +333,7 @@ class AttachTest {
     @Test
     void disconnectMaySetAnotherExpiry() {
         TestClient client = TestClient.durable(node, "c");
-        node.shards.execute("c", client.outlet.attachment(), new Detach(true, 5));
+        node.shards.execute("c", client.channel.attachment(), new Detach(true, 5));
         node.advanceSeconds(7);
         node.assertEmptyStore();
     }
@@ -341,7 +343,7 @@ class AttachTest {
         TestClient.durable(node, "c").vanish();
         TestClient last = TestClient.connect(node, "c", DURABLE.expiry(0));
         assertTrue(last.sessionPresent());
-        assertTrue(last.outlet.attached.durable());
+        assertTrue(last.channel.attached.durable());
         last.vanish();
         node.assertEmptyStore();
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Spaces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

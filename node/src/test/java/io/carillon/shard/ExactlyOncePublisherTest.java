@@ -8,6 +8,9 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.queue.DeduplicationTable;
+import io.carillon.shard.store.Spaces;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +52,7 @@ class ExactlyOncePublisherTest {
     void anExchangeRunsItsCourse() {
         publisher.send(publish(1, "x", false));
         node.runWithoutSync();
-        assertEquals(0, publisher.outlet.sent.size(), "nothing is answered before it is stored");
+        assertEquals(0, publisher.channel.sent.size(), "nothing is answered before it is stored");
         assertEquals(List.of("pubrec #1 NO_MATCHING_SUBSCRIBERS"), publisher.take());
         publisher.send(new Pubrel(1));
         assertEquals(List.of("pubcomp #1"), publisher.take());

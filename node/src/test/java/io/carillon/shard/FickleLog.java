@@ -11,6 +11,7 @@ import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.loop.Loop;
 import io.carillon.loop.ManualLoop;
 import io.carillon.record.ShardRecord;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Batch;
 import io.carillon.storage.memory.MemoryStore;
 import java.util.Objects;
@@ -32,7 +33,8 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
 
     FickleLog(ManualLoop loop, ManualLoop committer) {
         this.loop = loop;
-        this.local = LocalLog.on(committer, store, LocalLogSettings.of(new SyncPolicy.Always()));
+        this.local =
+                LocalLog.create(committer, store, LocalLogSettings.of(new SyncPolicy.Always()));
     }
 
     @Override

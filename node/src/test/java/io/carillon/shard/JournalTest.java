@@ -10,6 +10,8 @@ import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.ShardRecord.OriginForgotten;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.store.ShardStopped;
 import io.carillon.timing.Durations;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

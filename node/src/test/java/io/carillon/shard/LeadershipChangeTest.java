@@ -21,6 +21,15 @@ import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RetainedPage;
+import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardMetrics;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
 import io.carillon.topic.LoopTargets;
@@ -61,7 +70,7 @@ class LeadershipChangeTest {
                         others,
                         () -> elsewhere,
                         null,
-                        Rights.UNCHANGED,
+                        PublishRights.UNCHANGED,
                         clock,
                         TestNode.SETTINGS,
                         metrics);
@@ -130,7 +139,7 @@ class LeadershipChangeTest {
         }
 
         @Override
-        public void callRoll(int shard, Runnable task) {
+        public void awaitReattach(int shard, Runnable task) {
             if (slow) {
                 waiting.add(task);
             } else {
@@ -158,44 +167,45 @@ class LeadershipChangeTest {
         assertEquals(0, loop.failures() + committer.failures());
     }
 
-    private FakeOutlet attach(String client) {
-        FakeOutlet outlet = new FakeOutlet();
+    private FakeChannel attach(String client) {
+        FakeChannel channel = new FakeChannel();
         shards.attach(
-                new AttachRequest(client, Principal.user("user"), false, 3_600, 100, null, outlet));
+                new AttachRequest(
+                        client, Principal.user("user"), false, 3_600, 100, null, channel));
         run();
-        assertTrue(outlet.isOpen());
-        return outlet;
+        assertTrue(channel.isOpen());
+        return channel;
     }
 
-    private void subscribe(String client, FakeOutlet outlet, String filter) {
+    private void subscribe(String client, FakeChannel channel, String filter) {
         Subscription subscription =
                 new Subscription(
                         TopicFilter.of(filter), SubscriptionOptions.of(QoS.AT_LEAST_ONCE), 0);
         shards.execute(
                 client,
-                outlet.attachment(),
+                channel.attachment(),
                 new SubscribeCommand(1, List.of(new SubscribeCommand.Granted(subscription))));
     }
 
     private @Nullable Targets found() {
         Match match = trie.match(TOPIC);
-        LoopTargets[] lanes = match.lanes();
-        return lanes.length == 0 ? null : lanes[0].targets();
+        LoopTargets[] deliveryLoops = match.deliveryLoops();
+        return deliveryLoops.length == 0 ? null : deliveryLoops[0].targets();
     }
 
-    private static boolean isAnswered(FakeOutlet outlet) {
-        return outlet.sent.stream().anyMatch(Suback.class::isInstance);
+    private static boolean isAnswered(FakeChannel channel) {
+        return channel.sent.stream().anyMatch(Suback.class::isInstance);
     }
 
     @Test
     void sessionsAreFoundUntilTheTrieKnowsThemElsewhere() {
-        FakeOutlet outlet = attach("anna");
-        subscribe("anna", outlet, FILTER);
+        FakeChannel channel = attach("anna");
+        subscribe("anna", channel, FILTER);
         run();
         log.lose();
         run();
         assertEquals(List.of("resign"), told);
-        assertTrue(!outlet.isOpen());
+        assertTrue(!channel.isOpen());
         assertTrue(found() != null, "no message may pass them by");
         others.answer();
         run();
@@ -250,7 +260,7 @@ class LeadershipChangeTest {
     /** Whoever asks before all sessions are back in the trie, or after, reaches them all. */
     @Test
     void whoWantsItIsLookedUpWhenTheTurnComes() {
-        FakeOutlet anna = attach("anna");
+        FakeChannel anna = attach("anna");
         subscribe("anna", anna, FILTER);
         run();
         log.lose();
@@ -267,7 +277,7 @@ class LeadershipChangeTest {
         stored = handOut();
         run();
         assertEquals(ReasonCode.SUCCESS, stored.outcome());
-        FakeOutlet again = attach("anna");
+        FakeChannel again = attach("anna");
         assertEquals(1, again.sent.size());
     }
 
@@ -279,14 +289,14 @@ class LeadershipChangeTest {
         others.slow = true;
         log.win();
         run();
-        FakeOutlet outlet = new FakeOutlet();
+        FakeChannel channel = new FakeChannel();
         shards.attach(
-                new AttachRequest("bert", Principal.user("user"), false, 0, 100, null, outlet));
+                new AttachRequest("bert", Principal.user("user"), false, 0, 100, null, channel));
         run();
-        assertNull(outlet.refused);
+        assertNull(channel.refused);
         log.lose();
         run();
-        assertEquals(ReasonCode.USE_ANOTHER_SERVER, outlet.refused);
+        assertEquals(ReasonCode.USE_ANOTHER_SERVER, channel.refused);
         others.answer();
         run();
     }
@@ -294,7 +304,7 @@ class LeadershipChangeTest {
     /** Its client has sent it again over the new connection, or forgotten it. */
     @Test
     void whatComesByAFormerConnectionIsNotTakenBehindTheNewOne() {
-        FakeOutlet anna = attach("anna");
+        FakeChannel anna = attach("anna");
         subscribe("anna", anna, FILTER);
         others.answer();
         run();
@@ -314,7 +324,7 @@ class LeadershipChangeTest {
         run();
         others.answer();
         log.win();
-        FakeOutlet anna = attach("anna");
+        FakeChannel anna = attach("anna");
         subscribe("anna", anna, group);
         run();
         assertEquals(ReasonCode.SUCCESS, giveMember(group));
@@ -369,7 +379,7 @@ class LeadershipChangeTest {
 
     private @Nullable ReasonCode handOut(Targets targets) {
         TestNode.TestReceipt receipt = new TestNode.TestReceipt();
-        shards.handOut(
+        shards.enqueue(
                 0,
                 TestNode.publication(TOPIC.name(), "x", QoS.AT_LEAST_ONCE, false),
                 targets,
@@ -421,44 +431,44 @@ class LeadershipChangeTest {
     /** [MQTT-3.8.4-1] */
     @Test
     void subackWaitsForTheDiskAndForOthers() {
-        FakeOutlet outlet = attach("anna");
+        FakeChannel channel = attach("anna");
         others.slow = true;
-        subscribe("anna", outlet, "a/b");
+        subscribe("anna", channel, "a/b");
         run();
-        assertTrue(!isAnswered(outlet), "others don't know");
+        assertTrue(!isAnswered(channel), "others don't know");
         others.answer();
         run();
-        assertTrue(isAnswered(outlet));
+        assertTrue(isAnswered(channel));
 
-        outlet.sent.clear();
-        subscribe("anna", outlet, "a/c");
+        channel.sent.clear();
+        subscribe("anna", channel, "a/c");
         loop.runUntilIdle();
         others.answer();
         loop.runUntilIdle();
-        assertTrue(!isAnswered(outlet), "the disk does not have it");
+        assertTrue(!isAnswered(channel), "the disk does not have it");
         run();
-        assertTrue(isAnswered(outlet));
+        assertTrue(isAnswered(channel));
     }
 
     @Test
     void subackIsNotSentToTheNextConnection() {
-        FakeOutlet outlet = attach("anna");
+        FakeChannel channel = attach("anna");
         others.slow = true;
-        subscribe("anna", outlet, "a/b");
+        subscribe("anna", channel, "a/b");
         run();
-        FakeOutlet next = attach("anna");
+        FakeChannel next = attach("anna");
         others.answer();
         run();
-        assertTrue(!isAnswered(outlet) && !isAnswered(next));
+        assertTrue(!isAnswered(channel) && !isAnswered(next));
     }
 
     @Test
     void membersAreToldAsTheyConnectAndDisconnect() {
         String group = "$share/g/a";
-        FakeOutlet anna = attach("anna");
+        FakeChannel anna = attach("anna");
         subscribe("anna", anna, group);
         subscribe("anna", anna, FILTER);
-        FakeOutlet emil = attach("emil");
+        FakeChannel emil = attach("emil");
         subscribe("emil", emil, group);
         run();
         assertEquals(List.of(group + " of 1: 1 of 1", group + " of 1: 2 of 2"), told);

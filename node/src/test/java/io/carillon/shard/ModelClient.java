@@ -20,6 +20,8 @@ import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,7 +61,7 @@ final class ModelClient {
     final List<Delivery> everything = new ArrayList<>();
 
     // The connection.
-    private @Nullable FakeOutlet outlet;
+    private @Nullable FakeChannel channel;
     private int read;
     private boolean begun;
     private long will;
@@ -74,11 +76,11 @@ final class ModelClient {
     }
 
     boolean isConnecting() {
-        return outlet != null;
+        return channel != null;
     }
 
     boolean isConnected() {
-        return outlet != null && begun && outlet.isOpen();
+        return channel != null && begun && channel.isOpen();
     }
 
     boolean isDone() {
@@ -99,8 +101,8 @@ final class ModelClient {
             deliveries.clear();
             publisher.forget();
         }
-        outlet = new FakeOutlet();
-        outlet.whenClosed =
+        channel = new FakeChannel();
+        channel.whenClosed =
                 answer -> node.shards.execute(id, answer.attachment(), new Detach(false, -1));
         will = newWill;
         read = 0;
@@ -111,13 +113,13 @@ final class ModelClient {
                 new Will(TestNode.message("w/1", id + " " + will), QoS.EXACTLY_ONCE, false, 0, -1);
         node.shards.attach(
                 new AttachRequest(
-                        id, Principal.ANONYMOUS, cleaning, 100_000, receiveMaximum, last, outlet));
+                        id, Principal.ANONYMOUS, cleaning, 100_000, receiveMaximum, last, channel));
     }
 
     /** The connection breaks; the broker may hear of it. */
     void lose(TestNode node, boolean heard) {
-        FakeOutlet old = outlet;
-        outlet = null;
+        FakeChannel old = channel;
+        channel = null;
         if (old == null) {
             return;
         }
@@ -132,14 +134,14 @@ final class ModelClient {
 
     /** DISCONNECT that ends the session. */
     void leave(TestNode node) {
-        FakeOutlet now = outlet;
+        FakeChannel now = channel;
         assertNotNull(now);
         node.shards.execute(id, now.attachment(), new Detach(true, 0));
-        outlet = null;
+        channel = null;
     }
 
     void congest(boolean congested, TestNode node) {
-        FakeOutlet now = outlet;
+        FakeChannel now = channel;
         if (now != null) {
             now.congested = congested;
             if (!congested && now.attached != null) {
@@ -149,14 +151,14 @@ final class ModelClient {
     }
 
     void publish(TestNode node, long number, String topic, QoS qos, boolean retain) {
-        FakeOutlet now = outlet;
+        FakeChannel now = channel;
         assertNotNull(now);
         publisher.publish(node, now, number, topic, qos, retain);
     }
 
     /** Takes the next packet that has come; false if there is none. */
     boolean readOne(TestNode node) {
-        FakeOutlet now = outlet;
+        FakeChannel now = channel;
         if (now == null) {
             return false;
         }
@@ -173,7 +175,7 @@ final class ModelClient {
     }
 
     /** CONNACK. */
-    private void begin(TestNode node, FakeOutlet now, Attached attached) {
+    private void begin(TestNode node, FakeChannel now, Attached attached) {
         if (cleaning) {
             assertFalse(attached.sessionPresent(), "a session though " + id + " started clean");
         } else if (subscribed) {
@@ -192,7 +194,7 @@ final class ModelClient {
         publisher.resend(node, now);
     }
 
-    private void take(TestNode node, FakeOutlet now, Packet packet) {
+    private void take(TestNode node, FakeChannel now, Packet packet) {
         switch (packet) {
             case Suback suback -> subscribed = true;
             case Publish publish -> receive(publish);
@@ -240,7 +242,7 @@ final class ModelClient {
 
     /** Sends the oldest answers that it owes. */
     void answer(TestNode node, int count) {
-        FakeOutlet now = outlet;
+        FakeChannel now = channel;
         if (!isConnected() || now == null) {
             return;
         }

@@ -68,10 +68,10 @@ final class ModelHistory {
         TopicTrie trie = new TopicTrie();
         for (String filter : filters) {
             trie.subscribe(
-                    RecordingLane.subscriber("any"),
+                    RecordingLoop.subscriber("any"),
                     TestClient.subscription(filter, QoS.EXACTLY_ONCE));
         }
-        return trie.match(Topic.of(topic)).lanes().length > 0;
+        return trie.match(Topic.of(topic)).deliveryLoops().length > 0;
     }
 
     void check() {

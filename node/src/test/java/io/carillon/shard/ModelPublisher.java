@@ -9,6 +9,8 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.SessionCommand.Packets;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +43,12 @@ final class ModelPublisher {
 
     /** Publishes; at QoS 1 as a connection does for its client, at QoS 2 through its session. */
     void publish(
-            TestNode node, FakeOutlet outlet, long number, String topic, QoS qos, boolean retain) {
+            TestNode node,
+            FakeChannel channel,
+            long number,
+            String topic,
+            QoS qos,
+            boolean retain) {
         Publication publication =
                 new Publication(TestNode.message(topic, id + " " + number), qos, retain, id);
         if (qos == QoS.AT_MOST_ONCE) {
@@ -53,20 +60,20 @@ final class ModelPublisher {
         } while (sending.containsKey(lastPacketId));
         Sent sent = new Sent(number, publication, false);
         sending.put(lastPacketId, sent);
-        send(node, outlet, lastPacketId, sent, false);
+        send(node, channel, lastPacketId, sent, false);
     }
 
     /** What is unfinished is sent again, in its order [MQTT-4.4.0-1]. */
-    void resend(TestNode node, FakeOutlet outlet) {
+    void resend(TestNode node, FakeChannel channel) {
         Map<Integer, Sent> again = new LinkedHashMap<>(sending);
-        again.forEach((packetId, sent) -> send(node, outlet, packetId, sent, true));
+        again.forEach((packetId, sent) -> send(node, channel, packetId, sent, true));
     }
 
-    private void send(TestNode node, FakeOutlet outlet, int packetId, Sent sent, boolean again) {
+    private void send(TestNode node, FakeChannel channel, int packetId, Sent sent, boolean again) {
         Publication publication = sent.publication();
         if (sent.released()) {
             node.shards.execute(
-                    id, outlet.attachment(), new Packets(List.of(new Pubrel(packetId))));
+                    id, channel.attachment(), new Packets(List.of(new Pubrel(packetId))));
         } else if (publication.qos() == QoS.EXACTLY_ONCE) {
             Publish packet =
                     new Publish(
@@ -75,9 +82,9 @@ final class ModelPublisher {
                             publication.retain(),
                             again,
                             packetId);
-            node.shards.execute(id, outlet.attachment(), new Packets(List.of(packet)));
+            node.shards.execute(id, channel.attachment(), new Packets(List.of(packet)));
         } else {
-            Receipt receipt = outcome -> acknowledged(outlet, packetId, sent, outcome);
+            Receipt receipt = outcome -> acknowledged(channel, packetId, sent, outcome);
             ReasonCode outcome =
                     node.router.publish(
                             publication, node.trie.match(publication.message().topic()), receipt);
@@ -88,20 +95,20 @@ final class ModelPublisher {
     }
 
     /** The PUBACK, if the connection is still there to bring it. */
-    private void acknowledged(FakeOutlet outlet, int packetId, Sent sent, ReasonCode outcome) {
-        if (outlet.isOpen() && !outcome.isError() && sending.remove(packetId, sent)) {
+    private void acknowledged(FakeChannel channel, int packetId, Sent sent, ReasonCode outcome) {
+        if (channel.isOpen() && !outcome.isError() && sending.remove(packetId, sent)) {
             accepted.add(sent.number());
         }
     }
 
-    void pubrec(TestNode node, FakeOutlet outlet, Pubrec packet) {
+    void pubrec(TestNode node, FakeChannel channel, Pubrec packet) {
         Sent sent = sending.get(packet.packetId());
         if (sent != null) {
             assertFalse(packet.reason().isError(), packet.toString());
             accepted.add(sent.number());
             Sent released = new Sent(sent.number(), sent.publication(), true);
             sending.put(packet.packetId(), released);
-            send(node, outlet, packet.packetId(), released, false);
+            send(node, channel, packet.packetId(), released, false);
         }
     }
 

@@ -8,6 +8,8 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +94,7 @@ class RestartTest {
         client.send(TestClient.subscription("a", QoS.AT_LEAST_ONCE));
         client.unsubscribe("a");
         node.runWithoutSync();
-        assertEquals(List.of(), client.outlet.sent);
+        assertEquals(List.of(), client.channel.sent);
         assertEquals(List.of("suback #1 [GRANTED_QOS_1]", "unsuback #2 [SUCCESS]"), client.take());
     }
 
@@ -104,7 +106,7 @@ class RestartTest {
         for (Function<TestNode, TestNode> start :
                 List.<Function<TestNode, TestNode>>of(n -> n, TestNode::crash, TestNode::crash)) {
             node = start.apply(node);
-            long now = TestClient.connect(node, "c", DURABLE).outlet.attachment();
+            long now = TestClient.connect(node, "c", DURABLE).channel.attachment();
             assertTrue(now > before, now + " after " + before);
             before = now;
         }

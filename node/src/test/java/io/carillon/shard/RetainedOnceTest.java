@@ -7,6 +7,8 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ShardSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,6 +16,10 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.SessionCommand;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Spaces;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -271,7 +275,7 @@ class RetainedTest {
         assertTrue(client.takeAndAcknowledge().contains("publish t/new=x q0 retain"));
     }
 
-    /** For a filter that is there already he may get nothing when he asks again. */
+    /** For a filter that is there already a client may get nothing when it asks again. */
     @Test
     void retainedMessagesWaitForWhoLeavesBeforeHisAnswer() {
         node.publishRetained("a", "x", QoS.AT_LEAST_ONCE);
@@ -356,13 +360,13 @@ class RetainedTest {
         node.publishRetained("kept/0", "old", QoS.AT_MOST_ONCE);
         TestClient client = TestClient.durable(node, "c").subscribe("kept/#", QoS.AT_LEAST_ONCE);
         assertEquals(List.of("publish kept/0=old q0 retain"), client.take());
-        client.outlet.congested = true;
+        client.channel.congested = true;
         for (int i = 0; i < count; i++) {
             node.publishRetained("kept/" + i, "new", QoS.AT_MOST_ONCE);
         }
         assertEquals(List.of(), client.take());
-        client.outlet.congested = false;
-        node.shards.execute("c", client.outlet.attachment(), SessionCommand.WRITABLE);
+        client.channel.congested = false;
+        node.shards.execute("c", client.channel.attachment(), SessionCommand.WRITABLE);
         String flag = count > 1_024 ? " retain" : "";
         assertEquals(
                 IntStream.range(0, count)

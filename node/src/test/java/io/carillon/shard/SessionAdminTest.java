@@ -14,6 +14,8 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Queued;
 import io.carillon.shard.SessionAdmin.Brief;
 import io.carillon.shard.SessionAdmin.Scan;
+import io.carillon.shard.api.QueuePage;
+import io.carillon.shard.api.SessionInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -185,7 +187,7 @@ final class SessionAdminTest {
         client.subscribe("a", QoS.AT_LEAST_ONCE);
         publish(0, 5);
         assertEquals(5L, delete("c"));
-        assertEquals(ReasonCode.ADMINISTRATIVE_ACTION, client.outlet.closed);
+        assertEquals(ReasonCode.ADMINISTRATIVE_ACTION, client.channel.closed);
         assertEquals(List.of("publish will=w q1 #1"), witness.takeAndAcknowledge());
         assertNull(delete("c"));
         assertFalse(TestClient.durable(node, "c").sessionPresent());
@@ -199,7 +201,7 @@ final class SessionAdminTest {
     void deletesAClientWithoutADurableSession() {
         TestClient client = TestClient.connect(node, "c", TRANSIENT);
         assertEquals(0L, delete("c"));
-        assertEquals(ReasonCode.ADMINISTRATIVE_ACTION, client.outlet.closed);
+        assertEquals(ReasonCode.ADMINISTRATIVE_ACTION, client.channel.closed);
         assertNull(delete("c"));
     }
 

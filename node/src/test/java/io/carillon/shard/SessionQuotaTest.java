@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.shard.api.SessionLimits;
+import io.carillon.shard.api.ShardSettings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -46,8 +48,8 @@ final class SessionQuotaTest {
         long before = node.metrics.sessionsRefused.sum();
         TestClient client = TestClient.ask(node, clientId, options);
         node.run();
-        assertEquals(ReasonCode.QUOTA_EXCEEDED, client.outlet.refused);
-        assertTrue(client.outlet.cause.contains("mqtt.sessions.maxBytes"), client.outlet.cause);
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, client.channel.refused);
+        assertTrue(client.channel.cause.contains("mqtt.sessions.maxBytes"), client.channel.cause);
         assertEquals(before + 1, node.metrics.sessionsRefused.sum());
     }
 

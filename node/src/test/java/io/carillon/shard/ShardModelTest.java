@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.ShardSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

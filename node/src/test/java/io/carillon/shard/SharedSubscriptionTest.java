@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.SessionCommand.Detach;
+import io.carillon.shard.store.Spaces;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +47,7 @@ class SharedSubscriptionTest {
         TestClient leaving = TestClient.durable(node, "leaving");
         leaving.subscribe(FILTER, QoS.EXACTLY_ONCE);
         leaving.subscribe("a", QoS.AT_LEAST_ONCE);
-        leaving.outlet.congestedFrom = 2 + 4; // two answers and two messages, both ways
+        leaving.channel.congestedFrom = 2 + 4; // two answers and two messages, both ways
         for (int i = 0; i < 2; i++) {
             node.publish("a", "one" + i, QoS.AT_LEAST_ONCE);
             node.publish("a", "two" + i, QoS.EXACTLY_ONCE);
@@ -99,14 +100,14 @@ class SharedSubscriptionTest {
                 node = TestNode.start(turns % 2 == 0 ? 1 : 4, TestNode.SETTINGS);
                 TestClient leaving = TestClient.durable(node, "leaving");
                 leaving.subscribe(FILTER, QoS.EXACTLY_ONCE);
-                leaving.outlet.congestedFrom = 1; // it has its SUBACK, and gets nothing more
+                leaving.channel.congestedFrom = 1; // it has its SUBACK, and gets nothing more
                 node.publish("a", "x", QoS.EXACTLY_ONCE);
                 node.publish("a", "y", QoS.EXACTLY_ONCE);
                 node.run();
                 for (int i = 0; i < 6; i++) {
                     TestClient.durable(node, "m" + i).subscribe(FILTER, QoS.EXACTLY_ONCE).vanish();
                 }
-                node.shards.execute("leaving", leaving.outlet.attachment(), new Detach(true, 0));
+                node.shards.execute("leaving", leaving.channel.attachment(), new Detach(true, 0));
                 for (int i = 0; i < turns; i++) {
                     node.loops.forEach(loop -> loop.runTurn());
                 }
@@ -143,7 +144,7 @@ class SharedSubscriptionTest {
         TestClient leaving = TestClient.durable(node, "leaving");
         leaving.subscribe(FILTER, QoS.AT_LEAST_ONCE);
         TestClient.durable(node, "staying").subscribe(FILTER, QoS.AT_LEAST_ONCE).vanish();
-        node.shards.execute("leaving", leaving.outlet.attachment(), new Detach(true, 0));
+        node.shards.execute("leaving", leaving.channel.attachment(), new Detach(true, 0));
         TestNode.TestReceipt receipt = node.publish("a", "x", QoS.AT_LEAST_ONCE);
         assertNull(receipt.outcome());
         node.run();

@@ -11,6 +11,8 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Spaces;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,12 +50,12 @@ class SlowDiskTest {
         busy.send(new Puback(1)); // acknowledgements are always taken
         node.runWithoutSync();
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, retained.outcome());
-        assertEquals(ReasonCode.SERVER_UNAVAILABLE, durable.outlet.refused);
-        assertNotNull(passing.outlet.attached);
-        assertTrue(busy.outlet.isOpen());
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, durable.channel.refused);
+        assertNotNull(passing.channel.attached);
+        assertTrue(busy.channel.isOpen());
         busy.send(TestClient.subscription("c", QoS.AT_LEAST_ONCE));
         node.runWithoutSync();
-        assertFalse(busy.outlet.isOpen());
+        assertFalse(busy.channel.isOpen());
 
         node.run();
         long stored = receipts.stream().filter(r -> r.outcome() == ReasonCode.SUCCESS).count();

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.queue.StalePublishFilter;
 import org.junit.jupiter.api.Test;
 
 final class StalePublishFilterTest {
@@ -31,7 +33,7 @@ final class StalePublishFilterTest {
     }
 
     private boolean isLate(String publisher, long attachment) {
-        return stalePublishFilter.is(
+        return stalePublishFilter.isStale(
                 new Publication(
                         TestNode.message("a", "x"),
                         QoS.AT_MOST_ONCE,

@@ -44,17 +44,17 @@ class StoreFailureTest {
     void receiptsFailAndDurableClientsAreClosed(Fault fault) {
         TestClient.durable(node, "away").subscribe("a", QoS.AT_LEAST_ONCE).vanish();
         TestClient client = TestClient.durable(node, "c").subscribe("a", QoS.AT_LEAST_ONCE);
-        int sent = client.outlet.sent.size();
+        int sent = client.channel.sent.size();
         fault.strike(node);
         TestNode.TestReceipt receipt = node.publish("a", "x", QoS.AT_LEAST_ONCE);
         TestNode.TestReceipt retained = node.publishRetained("b", "x", QoS.AT_LEAST_ONCE);
         node.run();
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, receipt.outcome());
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, retained.outcome());
-        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, client.outlet.closed);
-        assertEquals(sent, client.outlet.sent.size());
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, client.channel.closed);
+        assertEquals(sent, client.channel.sent.size());
         assertEquals(0, node.metrics.sessionsOnline.get());
-        node.shards.execute("c", client.outlet.attachment(), new Detach(false, -1));
+        node.shards.execute("c", client.channel.attachment(), new Detach(false, -1));
         TestNode.TestReceipt later = node.publish("a", "y", QoS.AT_LEAST_ONCE);
         node.advanceSeconds(5);
         assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, later.outcome());
@@ -67,8 +67,8 @@ class StoreFailureTest {
         fault.strike(node);
         client.send(new Publish(TestNode.message("a", "x"), QoS.EXACTLY_ONCE, false, false, 1));
         node.run();
-        assertEquals(List.of(), client.outlet.sent);
-        assertNotNull(client.outlet.closed);
+        assertEquals(List.of(), client.channel.sent);
+        assertNotNull(client.channel.closed);
     }
 
     @ParameterizedTest
@@ -81,21 +81,21 @@ class StoreFailureTest {
         TestClient waiting = TestClient.ask(node, "x", DURABLE);
         TestClient waitingWithWill = TestClient.ask(node, "y", TRANSIENT.will("a", "bye", 0));
         node.run();
-        assertEquals(ReasonCode.SERVER_UNAVAILABLE, waiting.outlet.refused);
-        assertEquals(ReasonCode.SERVER_UNAVAILABLE, waitingWithWill.outlet.refused);
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, waiting.channel.refused);
+        assertEquals(ReasonCode.SERVER_UNAVAILABLE, waitingWithWill.channel.refused);
         for (TestClient.Options options :
                 List.of(DURABLE, TRANSIENT, DURABLE.clean(), TRANSIENT.will("a", "bye", 0))) {
             TestClient refused = TestClient.ask(node, "d", options);
             node.run();
-            assertEquals(ReasonCode.SERVER_UNAVAILABLE, refused.outlet.refused);
+            assertEquals(ReasonCode.SERVER_UNAVAILABLE, refused.channel.refused);
         }
-        assertTrue(stays.outlet.isOpen());
-        assertTrue(withWill.outlet.isOpen());
+        assertTrue(stays.channel.isOpen());
+        assertTrue(withWill.channel.isOpen());
         assertFalse(TestClient.connect(node, "new", TRANSIENT).sessionPresent());
         // One that was refused left no trace: another user may take the client id.
-        assertNull(TestClient.connect(node, "y", TRANSIENT.user("other")).outlet.refused);
+        assertNull(TestClient.connect(node, "y", TRANSIENT.user("other")).channel.refused);
         TestClient.connect(node, "t", TRANSIENT);
-        assertEquals(ReasonCode.SESSION_TAKEN_OVER, stays.outlet.closed);
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, stays.channel.closed);
     }
 
     /** The will still goes to whoever is connected, and to the store by the next start. */
@@ -103,7 +103,7 @@ class StoreFailureTest {
     @EnumSource
     void willsOfTransientClientsGoOut(Fault fault) {
         node.trie.subscribe(
-                RecordingLane.subscriber("watcher"),
+                RecordingLoop.subscriber("watcher"),
                 TestClient.subscription("will", QoS.AT_LEAST_ONCE));
         TestClient first = TestClient.connect(node, "w", TRANSIENT.will("will", "bye", 0));
         TestClient second = TestClient.connect(node, "v", TRANSIENT.will("will", "bye", 0));
@@ -112,8 +112,8 @@ class StoreFailureTest {
         node.run();
         first.vanish();
         TestClient.connect(node, "v", TRANSIENT);
-        assertEquals(ReasonCode.SESSION_TAKEN_OVER, second.outlet.closed);
-        assertEquals(List.of("watcher bye", "watcher bye"), node.lane.got);
+        assertEquals(ReasonCode.SESSION_TAKEN_OVER, second.channel.closed);
+        assertEquals(List.of("watcher bye", "watcher bye"), node.deliveryLoop.got);
     }
 
     @ParameterizedTest

@@ -22,6 +22,8 @@ import io.carillon.record.Principal;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class TestClient {
     private final TestNode node;
     final String id;
-    final FakeOutlet outlet = new FakeOutlet();
+    final FakeChannel channel = new FakeChannel();
     private int read;
     private int packetIds;
 
@@ -81,7 +83,7 @@ final class TestClient {
     /** A connection that has asked and is not answered yet. */
     static TestClient ask(TestNode node, String id, Options options) {
         TestClient client = new TestClient(node, id);
-        client.outlet.whenClosed =
+        client.channel.whenClosed =
                 attached -> node.shards.execute(id, attached.attachment(), new Detach(false, -1));
         node.shards.attach(
                 new AttachRequest(
@@ -91,7 +93,7 @@ final class TestClient {
                         options.expirySeconds(),
                         options.receiveMaximum(),
                         options.will(),
-                        client.outlet));
+                        client.channel));
         return client;
     }
 
@@ -99,8 +101,8 @@ final class TestClient {
     static TestClient connect(TestNode node, String id, Options options) {
         TestClient client = ask(node, id, options);
         node.run();
-        assertNull(client.outlet.refused, client.outlet.cause);
-        assertNotNull(client.outlet.attached);
+        assertNull(client.channel.refused, client.channel.cause);
+        assertNotNull(client.channel.attached);
         return client;
     }
 
@@ -109,26 +111,26 @@ final class TestClient {
     }
 
     boolean sessionPresent() {
-        Attached attached = outlet.attached;
+        Attached attached = channel.attached;
         assertNotNull(attached);
         return attached.sessionPresent();
     }
 
     /** The connection breaks. */
     void vanish() {
-        node.shards.execute(id, outlet.attachment(), new Detach(false, -1));
+        node.shards.execute(id, channel.attachment(), new Detach(false, -1));
         node.run();
     }
 
     /** DISCONNECT. */
     void leave() {
-        node.shards.execute(id, outlet.attachment(), new Detach(true, -1));
+        node.shards.execute(id, channel.attachment(), new Detach(true, -1));
         node.run();
     }
 
     /** DISCONNECT that ends the session. */
     void endSession() {
-        node.shards.execute(id, outlet.attachment(), new Detach(true, 0));
+        node.shards.execute(id, channel.attachment(), new Detach(true, 0));
         node.run();
     }
 
@@ -146,7 +148,7 @@ final class TestClient {
         for (Subscription subscription : subscriptions) {
             items.add(new SubscribeCommand.Granted(subscription));
         }
-        node.shards.execute(id, outlet.attachment(), new SubscribeCommand(++packetIds, items));
+        node.shards.execute(id, channel.attachment(), new SubscribeCommand(++packetIds, items));
     }
 
     static Subscription subscription(String filter, QoS qos) {
@@ -162,17 +164,17 @@ final class TestClient {
     }
 
     void send(Packet... packets) {
-        node.shards.execute(id, outlet.attachment(), new Packets(List.of(packets)));
+        node.shards.execute(id, channel.attachment(), new Packets(List.of(packets)));
     }
 
     /** What has come since the last call. */
     List<String> take() {
         node.run();
-        return take(outlet.sent.size() - read);
+        return take(channel.sent.size() - read);
     }
 
     private List<String> take(int count) {
-        List<String> taken = PacketText.of(outlet.sent.subList(read, read + count));
+        List<String> taken = PacketText.of(channel.sent.subList(read, read + count));
         read += count;
         return taken;
     }
@@ -181,8 +183,8 @@ final class TestClient {
     List<String> takeAndAcknowledge() {
         List<String> all = new ArrayList<>();
         node.run();
-        while (read < outlet.sent.size()) {
-            List<Packet> news = List.copyOf(outlet.sent.subList(read, outlet.sent.size()));
+        while (read < channel.sent.size()) {
+            List<Packet> news = List.copyOf(channel.sent.subList(read, channel.sent.size()));
             all.addAll(take(news.size()));
             Packet[] answers =
                     news.stream()

@@ -18,6 +18,14 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
@@ -58,7 +66,7 @@ final class TestNode {
     final LocalLog<ShardRecord> log;
     final TopicTrie trie = new TopicTrie();
     final ShardMetrics metrics = new ShardMetrics();
-    final RecordingLane lane = new RecordingLane();
+    final RecordingLoop deliveryLoop = new RecordingLoop();
     final Shards shards;
     final Router router;
     private final int shardCount;
@@ -82,7 +90,7 @@ final class TestNode {
             loops.add(new ManualLoop("shard-" + i, clock));
         }
         Store store = wrapper.apply(memory);
-        this.log = LocalLog.on(committer, store, LocalLogSettings.of(new SyncPolicy.Always()));
+        this.log = LocalLog.create(committer, store, LocalLogSettings.of(new SyncPolicy.Always()));
         this.shards =
                 Shards.of(
                         shardCount,
@@ -94,14 +102,14 @@ final class TestNode {
                         RouteAnnouncer.NONE,
                         this::shardRouter,
                         null,
-                        Rights.UNCHANGED,
+                        PublishRights.UNCHANGED,
                         time,
                         settings,
                         metrics);
         CompletableFuture<Void> opened = shards.open();
         loops.forEach(ManualLoop::runUntilIdle);
         assertTrue(opened.isDone() && !opened.isCompletedExceptionally());
-        this.router = new Router(trie, List.of(lane), new LocalShardDelivery(1, shards));
+        this.router = new Router(trie, List.of(deliveryLoop), new LocalShardDelivery(1, shards));
         shards.begin();
     }
 

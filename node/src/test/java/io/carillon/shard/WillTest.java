@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.session.SessionCommand.Detach;
+import io.carillon.shard.api.SessionLimits;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.will.StoredWills;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
@@ -173,7 +176,7 @@ class WillTest {
     void aWillIsQueuedOnceWhereverACrashFallsIn() {
         for (int kept = 0; kept < 12; kept++) {
             TestClient owner = TestClient.connect(node, "d", WITH_WILL);
-            node.shards.execute("d", owner.outlet.attachment(), new Detach(false, -1));
+            node.shards.execute("d", owner.channel.attachment(), new Detach(false, -1));
             for (int i = 0; i < 6; i++) {
                 node.loops.forEach(loop -> loop.runTurn());
             }

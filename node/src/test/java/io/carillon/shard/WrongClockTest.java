@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.shard.api.Publication;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

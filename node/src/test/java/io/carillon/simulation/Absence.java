@@ -10,7 +10,10 @@ final class Absence {
     /** Between what the client sees and what the server decides. */
     private static final long MARGIN_MILLIS = 100;
 
-    /** So long after all is well a new leader has given up who did not announce himself. */
+    /**
+     * So long after all is well a new leader has given up connections that did not announce
+     * themselves.
+     */
     private static final long SETTLED_MILLIS = 5_000;
 
     /** Deadlines are looked at once a second. */

@@ -243,7 +243,7 @@ final class Chaos {
                 .execute(
                         () -> {
                             try {
-                                core.relieve(CLIENTS_PER_SECOND);
+                                core.drainClients(CLIENTS_PER_SECOND);
                                 Log.say(world, node + " is drained");
                             } catch (IllegalStateException e) {
                                 Log.say(world, node + " is not drained: " + e.getMessage());

@@ -4,8 +4,8 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.replication.raft.GroupConfiguration;
-import io.carillon.cluster.replication.raft.LeaderListener;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.LeaderListener;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +24,12 @@ record LoggedLeaders(World world, SimNode node, LeaderListener to) implements Le
     }
 
     @Override
-    public void seated(ShardId shard, GroupConfiguration generation) {
-        to.seated(shard, generation);
+    public void assigned(ShardId shard, GroupConfiguration generation) {
+        to.assigned(shard, generation);
     }
 
     @Override
-    public void unseated(ShardId shard, GroupConfiguration generation) {
-        to.unseated(shard, generation);
+    public void unassigned(ShardId shard, GroupConfiguration generation) {
+        to.unassigned(shard, generation);
     }
 }

@@ -1,7 +1,7 @@
 package io.carillon.simulation;
 
-import io.carillon.cluster.link.Frame;
-import io.carillon.cluster.link.Wire;
+import io.carillon.cluster.link.frame.Frame;
+import io.carillon.cluster.link.frame.PeerConnection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,18 +48,19 @@ final class Net {
         }
     }
 
-    Wire.Dialer dialer(SimNode from) {
+    PeerConnection.Dialer dialer(SimNode from) {
         int boot = from.boot();
-        return new Wire.Dialer() {
+        return new PeerConnection.Dialer() {
             @Override
-            public Wire dial(InetSocketAddress address, Wire.Listener listener) {
+            public PeerConnection dial(
+                    InetSocketAddress address, PeerConnection.Listener listener) {
                 Pipe pipe = new Pipe(from, boot, address.getAddress().getAddress()[3], listener);
                 pipes.add(pipe);
                 return pipe.dialled;
             }
 
             @Override
-            public void isDeserted(InetSocketAddress address, Consumer<Boolean> told) {
+            public void probeProcessEnded(InetSocketAddress address, Consumer<Boolean> told) {
                 int to = address.getAddress().getAddress()[3];
                 world.in(1 + delayMillis(), () -> answer(to, told));
             }
@@ -159,7 +160,7 @@ final class Net {
         private final long connectsMillis = world.now() + 1 + delayMillis();
         private boolean connected;
 
-        Pipe(SimNode from, int boot, int to, Wire.Listener listener) {
+        Pipe(SimNode from, int boot, int to, PeerConnection.Listener listener) {
             this.from = from;
             this.to = to;
             this.dialled = new End(this, from, boot);
@@ -214,11 +215,11 @@ final class Net {
     }
 
     /** One end of a connection. */
-    private final class End implements Wire {
+    private final class End implements PeerConnection {
         private final Pipe pipe;
         private @Nullable SimNode owner;
         private int boot;
-        private Wire.@Nullable Listener listener;
+        private PeerConnection.@Nullable Listener listener;
         private final ArrayDeque<Arriving> arriving = new ArrayDeque<>();
         private int arrivingBytes;
         private int credit;
@@ -352,13 +353,13 @@ final class Net {
                 End other = other();
                 if (other.toldNotReady && arrivingBytes < CAPACITY_BYTES) {
                     other.toldNotReady = false;
-                    other.tell(Wire.Listener::ready, false);
+                    other.tell(PeerConnection.Listener::ready, false);
                 }
             }
         }
 
-        private void tell(Consumer<Wire.Listener> what, boolean last) {
-            Wire.Listener to = listener;
+        private void tell(Consumer<PeerConnection.Listener> what, boolean last) {
+            PeerConnection.Listener to = listener;
             SimNode node = owner;
             if (to == null || node == null || !node.isUp(boot)) {
                 return;

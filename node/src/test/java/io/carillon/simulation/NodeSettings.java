@@ -1,11 +1,11 @@
 package io.carillon.simulation;
 
 import io.carillon.cluster.replication.SyncPolicy;
-import io.carillon.cluster.replication.raft.RaftSettings;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.net.ClientLimits;
+import io.carillon.net.connection.ClientLimits;
 import io.carillon.session.QueueLimits;
-import io.carillon.shard.ShardSettings;
+import io.carillon.shard.api.ShardSettings;
 
 /** How nodes are set up: as shipped where time allows, faster where seeds would take too long. */
 final class NodeSettings {

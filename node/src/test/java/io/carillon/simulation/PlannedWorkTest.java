@@ -52,7 +52,7 @@ class PlannedWorkTest {
         SteadyLoad load = begin(simulation);
         SimNode node = simulation.nodes().get(1);
         Running drained = node.running();
-        drained.loop.execute(() -> drained.core.relieve(1_000));
+        drained.loop.execute(() -> drained.core.drainClients(1_000));
         assertTrue(simulation.passUntil(READY_MILLIS_MAX, () -> !node.takesClients()));
         simulation.pass(5_000);
         assertEquals(2, load.connectsMax(), "connections of those who were at that node");

@@ -2,23 +2,23 @@ package io.carillon.simulation;
 
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.link.LinkIdentity;
-import io.carillon.cluster.link.LinkSettings;
 import io.carillon.cluster.link.PeerLinks;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.membership.HostPort;
 import io.carillon.cluster.membership.MemberCard;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.Release;
 import io.carillon.cluster.ownership.DrainSettings;
 import io.carillon.cluster.ownership.founding.BootstrapRules;
-import io.carillon.cluster.replication.raft.RaftHost;
 import io.carillon.cluster.replication.raft.RaftLog;
+import io.carillon.cluster.replication.raft.group.RaftHost;
 import io.carillon.loop.ManualLoop;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.cluster.ClusterServices;
-import io.carillon.node.cluster.CoreHost;
 import io.carillon.node.cluster.CoreSettings;
-import io.carillon.node.cluster.LateBindings;
+import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.LateBindings;
 import io.carillon.record.ShardRecord;
 import io.carillon.storage.memory.MemoryStore;
 import java.net.InetSocketAddress;
@@ -51,7 +51,7 @@ final class Running {
         }
         LateBindings ends = new LateBindings(id);
         log =
-                RaftLog.on(
+                RaftLog.create(
                         new RaftHost(
                                 id,
                                 disk,
@@ -101,7 +101,7 @@ final class Running {
                         node::readiness,
                         serving::sendAway,
                         serving::messagesMissed);
-        loop.execute(() -> core.meet(services));
+        loop.execute(() -> core.join(services));
     }
 
     private static CoreSettings settings(NodeId id, Incarnation incarnation) {

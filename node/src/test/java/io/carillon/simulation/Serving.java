@@ -5,26 +5,26 @@ import io.carillon.auth.AnonymousAuthenticator;
 import io.carillon.auth.Authorizer;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.raft.RaftLog;
-import io.carillon.config.AnonymousPolicy;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.net.Broker;
 import io.carillon.net.ConnectionFactory;
-import io.carillon.net.ListenerInfo;
-import io.carillon.net.lane.EventLoopDeliveries;
-import io.carillon.net.lane.EventLoopDelivery;
-import io.carillon.net.lane.LoopMemory;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.LoopMemory;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.record.ShardRecord;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.RetainedSource;
-import io.carillon.shard.Rights;
-import io.carillon.shard.ShardMetrics;
-import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
@@ -52,7 +52,7 @@ final class Serving {
             ManualLoop loop,
             List<ManualLoop> shardLoops) {
         eventLoop = EmbeddedChannel.builder().ticker(world.ticker).build();
-        EventLoopDeliveries lanes =
+        EventLoopDeliveries deliveryLoops =
                 new EventLoopDeliveries(
                         List.of(
                                 new EventLoopDelivery(
@@ -75,13 +75,14 @@ final class Serving {
                         core.routes(),
                         publisher::get,
                         retained,
-                        Rights.UNCHANGED,
+                        PublishRights.UNCHANGED,
                         world.clock,
                         NodeSettings.shards(),
                         new ShardMetrics());
         all.set(shards);
         List<DeliveryLoop> eventLoops =
-                core.once(lanes.lanes().stream().map(this::fromOtherLoops).toList());
+                core.deduplicating(
+                        deliveryLoops.deliveryLoops().stream().map(this::fromOtherLoops).toList());
         AtomicReference<ShardDelivery> ways = new AtomicReference<>();
         loop.execute(() -> ways.set(core.serve(shards, eventLoops, publisher::get)));
         loop.runUntilIdle();
@@ -92,7 +93,7 @@ final class Serving {
                         new Broker(
                                 NodeSettings.clients(),
                                 DecoderLimits.DEFAULT,
-                                lanes,
+                                deliveryLoops,
                                 trie,
                                 core.messages(),
                                 core.sessions(),
@@ -106,12 +107,12 @@ final class Serving {
     }
 
     /** The event loop takes what comes from elsewhere when it has its turn. */
-    private DeliveryLoop fromOtherLoops(DeliveryLoop lane) {
+    private DeliveryLoop fromOtherLoops(DeliveryLoop deliveryLoop) {
         return (publication, targets, receipt) -> {
             if (insideIo) {
-                lane.handOut(publication, targets, receipt);
+                deliveryLoop.deliver(publication, targets, receipt);
             } else {
-                io.add(() -> lane.handOut(publication, targets, receipt));
+                io.add(() -> deliveryLoop.deliver(publication, targets, receipt));
             }
         };
     }

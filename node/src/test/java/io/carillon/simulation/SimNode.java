@@ -4,7 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.loop.ManualLoop;
 import io.carillon.node.cluster.ClusterCore;
-import io.carillon.shard.Spaces;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.memory.MemoryStore;
 import java.util.ArrayList;

@@ -32,8 +32,8 @@ class PartyTest {
 
     /** Stands for somebody. */
     private static final class Somebody extends RemoteSubscribers {
-        Somebody(int lane) {
-            super(lane, "stand-in " + lane);
+        Somebody(int deliveryLoop) {
+            super(deliveryLoop, "stand-in " + deliveryLoop);
         }
     }
 
@@ -111,7 +111,7 @@ class PartyTest {
                     assertEquals(known, trie.unroute(remote, TopicFilter.of(filter)));
                 }
                 default -> {
-                    if (LANES.kind(subscriber.lane()) == DeliveryLoops.Kind.SHARD) {
+                    if (LANES.kind(subscriber.deliveryLoop()) == DeliveryLoops.Kind.SHARD) {
                         subscriber.online(!subscriber.online());
                         trie.onlineChanged(subscriber, subscriptions(model, subscriber));
                     }
@@ -143,11 +143,14 @@ class PartyTest {
     private static Map<String, String> expected(Set<Entry> model) {
         Map<String, String> expected = new TreeMap<>();
         for (Entry entry : model) {
-            int party = LANES.partyOfLane(entry.subscriber.lane());
+            int party = LANES.partyOfLoop(entry.subscriber.deliveryLoop());
             List<Entry> same =
                     model.stream()
                             .filter(each -> each.filter.equals(entry.filter))
-                            .filter(each -> LANES.partyOfLane(each.subscriber.lane()) == party)
+                            .filter(
+                                    each ->
+                                            LANES.partyOfLoop(each.subscriber.deliveryLoop())
+                                                    == party)
                             .toList();
             long connected = same.stream().filter(each -> each.subscriber.online()).count();
             expected.put(
@@ -162,7 +165,7 @@ class PartyTest {
     /** Whatever matches, a stand-in is there once, takes all, and costs nothing to merge. */
     @Test
     void standInIsInMatchOnce() {
-        RemoteSubscribers remote = new Somebody(LANES.peerLane(0));
+        RemoteSubscribers remote = new Somebody(LANES.peerLoop(0));
         trie.route(remote, TopicFilter.of("a/b"));
         Target one = Objects.requireNonNull(trie.match(Topic.of("a/b")).find(remote));
         trie.route(remote, TopicFilter.of("a/+"));

@@ -8,12 +8,12 @@ import io.carillon.mqtt.packet.TopicFilter;
 
 /** A subscriber that is online until told otherwise. */
 final class TestSubscriber implements Subscriber {
-    private final int lane;
+    private final int deliveryLoop;
     private final String clientId;
     private volatile boolean online = true;
 
-    TestSubscriber(int lane, String clientId) {
-        this.lane = lane;
+    TestSubscriber(int deliveryLoop, String clientId) {
+        this.deliveryLoop = deliveryLoop;
         this.clientId = clientId;
     }
 
@@ -39,8 +39,8 @@ final class TestSubscriber implements Subscriber {
     }
 
     @Override
-    public int lane() {
-        return lane;
+    public int deliveryLoop() {
+        return deliveryLoop;
     }
 
     @Override

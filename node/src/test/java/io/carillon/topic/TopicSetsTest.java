@@ -40,7 +40,7 @@ final class TopicSetsTest {
             for (int j = 0; j < FILTERS.size(); j++) {
                 assertEquals(
                         SETS.get(i).intersects(SETS.get(j)),
-                        TopicSets.meet(FILTERS.get(i), FILTERS.get(j)),
+                        TopicSets.overlap(FILTERS.get(i), FILTERS.get(j)),
                         FILTERS.get(i) + " and " + FILTERS.get(j));
             }
         }

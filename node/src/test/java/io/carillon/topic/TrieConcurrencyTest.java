@@ -218,7 +218,7 @@ class TrieConcurrencyTest {
                     for (int i = 0; i < members * 1_000; i++) {
                         Target target = group.pick(null);
                         assertNotNull(target);
-                        shares.incrementAndGet(target.subscriber().lane());
+                        shares.incrementAndGet(target.subscriber().deliveryLoop());
                     }
                 };
         race(List.of(pick, pick, pick), List.of());

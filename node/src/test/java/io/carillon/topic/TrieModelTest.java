@@ -128,12 +128,15 @@ class TrieModelTest {
         matching.forEach((s, all) -> expected.put(s.clientId(), describe(all)));
 
         Map<String, String> actual = new TreeMap<>();
-        for (LoopTargets lane : match.lanes()) {
-            assertTrue(lane.targets().size() > 0);
-            lane.targets()
+        for (LoopTargets deliveryLoop : match.deliveryLoops()) {
+            assertTrue(deliveryLoop.targets().size() > 0);
+            deliveryLoop
+                    .targets()
                     .forEach(
                             target -> {
-                                assertEquals(lane.lane(), target.subscriber().lane());
+                                assertEquals(
+                                        deliveryLoop.deliveryLoop(),
+                                        target.subscriber().deliveryLoop());
                                 assertNull(target.sharedFilter());
                                 assertNull(
                                         actual.put(

@@ -93,7 +93,7 @@ final class Logins implements Part {
                 "admin.tokens=" + folder.resolve("admin-tokens"));
     }
 
-    /** The same login by somebody whose token says that he is in the group of the fitters. */
+    /** The same login by somebody whose token says that the user is in the group of the fitters. */
     static Login byFitter(Login login) {
         OctetSequenceKey key = new OctetSequenceKey.Builder(SECRET.getBytes(UTF_8)).build();
         TokenIssuer issuer = new TokenIssuer(key, JWSAlgorithm.HS256);

@@ -3,7 +3,7 @@ package io.carillon.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.replication.raft.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

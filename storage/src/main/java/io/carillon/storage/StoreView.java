@@ -3,8 +3,8 @@ package io.carillon.storage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What can be read: ordered keys and values in {@link Space}s, of a store or of a store with what
- * is not in it yet. Keys compare as unsigned bytes. Errors are {@link StorageException}.
+ * The readable side of a store: ordered keys and values in {@link Space}s, of a store or of a store
+ * with what is not in it yet. Keys compare as unsigned bytes. Errors are {@link StorageException}.
  */
 public interface StoreView {
 

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How long something took each time, counted by length: from 10 µs to 10 s in steps of about two.
- * Any thread adds and reads; adding is two atomic additions.
+ * A histogram of durations: from 10 µs to 10 s in steps of about two. Any thread adds and reads;
+ * adding is two atomic additions.
  */
 @AnyThread
 public final class Durations {

@@ -1,7 +1,7 @@
 package io.carillon.api.access;
 
 /**
- * Who calls.
+ * The caller of an admin call.
  *
  * @param name of the token or the certificate's subject
  * @param address HOST:PORT that the call comes from

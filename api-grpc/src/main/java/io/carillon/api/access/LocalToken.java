@@ -50,7 +50,7 @@ public final class LocalToken {
         return new LocalToken(file, bytes(token));
     }
 
-    boolean is(String other) {
+    boolean matches(String other) {
         return MessageDigest.isEqual(token, bytes(other));
     }
 

@@ -47,7 +47,7 @@ public record Login(LocalToken local, Optional<TokenFile> tokens, Map<String, Ro
             throw refused("an authorization header that is not 'Bearer TOKEN'", here);
         }
         String token = authorization.substring(SCHEME.length()).strip();
-        if (here && local.is(token)) {
+        if (here && local.matches(token)) {
             return new Caller("local", Role.ADMIN, address);
         }
         return tokens.flatMap(file -> file.find(token))

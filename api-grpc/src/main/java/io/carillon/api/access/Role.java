@@ -3,7 +3,7 @@ package io.carillon.api.access;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a caller may do; each role includes those before it. */
+/** The rights of a caller; each role includes those before it. */
 public enum Role {
     /** Looks at everything but payloads. */
     READ("read"),

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** What clients may do. */
+/** Commands for access rules. */
 @Command(name = "acl", description = "Access rules of the nodes.")
 final class AclCommand {
     private static final int FAILED = 1;

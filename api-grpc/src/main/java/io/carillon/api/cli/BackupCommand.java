@@ -42,7 +42,7 @@ final class BackupCommand implements Runnable {
 
     @Command(description = "Lists the backups on a node's disk, the newest first.")
     void list(
-            @Mixin Look look,
+            @Mixin WatchOptions look,
             @Option(
                             names = "--node",
                             paramLabel = "NODE",

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Who may not connect. */
+/** Commands for bans. */
 @Command(name = "ban", description = "Keeps clients, users and networks out.")
 final class BanCommand {
     @ParentCommand Carillonctl ctl;
@@ -76,7 +76,7 @@ final class BanCommand {
                 });
     }
 
-    @Command(description = "Bans somebody, and ends his connections.")
+    @Command(description = "Bans somebody, and ends their connections.")
     void add(
             @ArgGroup(multiplicity = "1") Whom whom,
             @Option(

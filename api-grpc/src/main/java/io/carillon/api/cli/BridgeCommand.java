@@ -21,7 +21,7 @@ final class BridgeCommand {
                 "Lists the bridges, and why one is not connected.",
                 "What waits for the other broker: carillonctl queue list '$bridge/NAME'"
             })
-    void list(@Mixin Look look) {
+    void list(@Mixin WatchOptions look) {
         look.run(
                 ctl,
                 () -> {

@@ -30,7 +30,7 @@ final class ClientCommand {
     }
 
     @Command(description = "Shows all about a client: connection, session, queue, subscriptions.")
-    void show(@Mixin Look look, @Parameters(paramLabel = "CLIENT") String clientId) {
+    void show(@Mixin WatchOptions look, @Parameters(paramLabel = "CLIENT") String clientId) {
         look.run(
                 ctl,
                 () -> {

@@ -7,7 +7,7 @@ import io.carillon.api.v1.ListLargestQueuesRequest;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Which clients are looked for. */
+/** Options that select clients. */
 final class ClientFilter {
     @Parameters(
             arity = "0..1",

@@ -22,7 +22,7 @@ final class ClusterCommand {
     @ParentCommand Carillonctl ctl;
 
     @Command(description = "Shows the nodes, and whether the cluster can work.")
-    void status(@Mixin Look look) {
+    void status(@Mixin WatchOptions look) {
         look.run(
                 ctl,
                 () -> {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** What nodes are told. */
+/** Commands that show the configuration of nodes. */
 @Command(name = "config", description = "Configuration of the nodes.")
 final class ConfigCommand {
     @ParentCommand Carillonctl ctl;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Why a message does or does not arrive. */
+/** Explains why a message does or does not arrive. */
 @Command(
         name = "explain",
         description = "Tells why a message of a topic does, or does not, get to a client.")

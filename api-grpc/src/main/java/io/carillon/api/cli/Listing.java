@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
  * Options of a verb that lists what may be very many. Reads pages until it has enough: each request
  * for pages has {@code page_size} and {@code page_token}, each answer {@code next_page_token}.
  */
-final class Listing extends Look {
+final class Listing extends WatchOptions {
     private static final int PAGE_MAX = 1_000;
 
     @Option(

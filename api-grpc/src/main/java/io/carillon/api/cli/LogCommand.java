@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** How much nodes write into their logs. */
+/** Commands for the log levels of nodes. */
 @Command(name = "log", description = "Log levels of the nodes.")
 final class LogCommand {
     @ParentCommand Carillonctl ctl;

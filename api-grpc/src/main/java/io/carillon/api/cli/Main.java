@@ -33,7 +33,7 @@ public final class Main {
             String... arguments) {
         try (Carillonctl root = new Carillonctl(environment)) {
             CommandLine line = new CommandLine(root);
-            Nouns.add(line, arguments);
+            Subcommands.add(line, arguments);
             Failures failures = new Failures(root);
             line.setOut(out)
                     .setErr(err)

@@ -27,7 +27,7 @@ final class NodeCommand {
     @ParentCommand Carillonctl ctl;
 
     @Command(description = "Lists the nodes. The one that answers has a *.")
-    void list(@Mixin Look look) {
+    void list(@Mixin WatchOptions look) {
         look.run(
                 ctl,
                 () -> {
@@ -37,7 +37,7 @@ final class NodeCommand {
     }
 
     @Command(description = "Shows all about a node.")
-    void show(@Mixin Look look, @Parameters(paramLabel = "NODE") String name) {
+    void show(@Mixin WatchOptions look, @Parameters(paramLabel = "NODE") String name) {
         look.run(
                 ctl,
                 () -> {

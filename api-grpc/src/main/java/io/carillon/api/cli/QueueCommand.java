@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** What waits for a client. */
+/** Commands for the queue of a client. */
 @Command(name = "queue", description = "Queues: what waits for a client with a durable session.")
 final class QueueCommand {
     @ParentCommand Carillonctl ctl;

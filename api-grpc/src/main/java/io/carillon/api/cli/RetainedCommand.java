@@ -114,7 +114,7 @@ final class RetainedCommand {
 
     @Command(description = "Sums up retained messages by the first levels of their topics.")
     void size(
-            @Mixin Look look,
+            @Mixin WatchOptions look,
             @Parameters(arity = "0..1", paramLabel = "FILTER", defaultValue = "#") String filter,
             @Option(
                             names = "--levels",

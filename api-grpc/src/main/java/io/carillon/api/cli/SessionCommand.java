@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** What outlives connections. */
+/** Commands for durable sessions. */
 @Command(name = "session", description = "Durable sessions: what outlives a client's connection.")
 final class SessionCommand {
     @ParentCommand Carillonctl ctl;
@@ -45,7 +45,7 @@ final class SessionCommand {
     }
 
     @Command(description = "Shows a session.")
-    void show(@Mixin Look look, @Parameters(paramLabel = "CLIENT") String clientId) {
+    void show(@Mixin WatchOptions look, @Parameters(paramLabel = "CLIENT") String clientId) {
         look.run(
                 ctl,
                 () -> {

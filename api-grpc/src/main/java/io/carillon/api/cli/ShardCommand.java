@@ -26,7 +26,7 @@ final class ShardCommand {
 
     @Command(description = "Lists the shards with their leaders and replicas.")
     void list(
-            @Mixin Look look,
+            @Mixin WatchOptions look,
             @Option(
                             names = "--node",
                             paramLabel = "NODE",

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Who subscribes to what. */
+/** Commands for subscriptions. */
 @Command(name = "subscription", description = "Subscriptions: who gets what.")
 final class SubscriptionCommand {
     @ParentCommand Carillonctl ctl;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** What goes on now. */
+/** Shows the busiest clients and topics, live. */
 @Command(
         name = "top",
         description =

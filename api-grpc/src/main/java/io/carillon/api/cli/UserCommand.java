@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Who logs in with a password. */
+/** Commands for users with passwords. */
 @Command(
         name = "user",
         description = "Users with passwords, in the file auth.passwords.file of all nodes.")

@@ -11,11 +11,11 @@ import io.carillon.api.v1.ReloadAclResponse;
 import io.carillon.api.v1.ReloadedAcl;
 import io.grpc.stub.StreamObserver;
 
-/** What clients may do: each node has a file of its own, so all are asked. */
+/** The calls for access rules: each node has a file of its own, so all are asked. */
 final class AclApi extends AclServiceImplBase {
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    AclApi(Everywhere nodes) {
+    AclApi(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 
@@ -30,7 +30,7 @@ final class AclApi extends AclServiceImplBase {
         if (!request.getNode().isEmpty()) {
             return all.addNodes(nodes.ask(request.getNode(), question).getReloadedAcl()).build();
         }
-        Everywhere.Said said = nodes.ask(question).understood();
+        NodeFanOut.Said said = nodes.ask(question).understood();
         said.answers().values().forEach(answer -> all.addNodes(answer.getReloadedAcl()));
         said.refusals()
                 .forEach(
@@ -48,7 +48,7 @@ final class AclApi extends AclServiceImplBase {
     }
 
     private CheckAclResponse check(CheckAclRequest request) throws Refused {
-        Everywhere.Said said =
+        NodeFanOut.Said said =
                 nodes.ask(NodeQuestion.newBuilder().setCheckAcl(request).build()).understood();
         CheckAclResponse.Builder all = CheckAclResponse.newBuilder();
         said.answers().values().forEach(answer -> all.addNodes(answer.getAclRuling()));

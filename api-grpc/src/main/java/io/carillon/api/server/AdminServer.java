@@ -106,7 +106,7 @@ public final class AdminServer implements AutoCloseable {
                             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                             .permitKeepAliveTime(CALLER_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                             .intercept(
-                                    new Gate(
+                                    new AuthInterceptor(
                                             login,
                                             counts,
                                             socket.pipeline()::fireUserEventTriggered));
@@ -121,7 +121,7 @@ public final class AdminServer implements AutoCloseable {
     }
 
     private static List<BindableService> services(BrokerControl control) {
-        Everywhere nodes = new Everywhere(control);
+        NodeFanOut nodes = new NodeFanOut(control);
         return List.of(
                 new ClusterApi(nodes),
                 new MaintenanceApi(nodes),

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where the admin API is served, and for whom.
+ * The address of the admin API, and its callers.
  *
  * @param localToken the folder for the token of callers on this host
  * @param tokens the file of tokens that operators hand out

@@ -15,11 +15,11 @@ import io.carillon.api.v1.ListBansResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.Set;
 
-/** Who may not connect. Any node knows; all are told, so that a ban holds once it is answered. */
+/** The calls for bans. Any node knows; all are told, so that a ban holds once it is answered. */
 final class BanApi extends BanServiceImplBase {
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    BanApi(Everywhere nodes) {
+    BanApi(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 
 /** Bridges to other brokers. Each node tells of all; the one that runs a bridge knows best. */
 final class BridgeApi extends BridgeServiceImplBase {
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    BridgeApi(Everywhere nodes) {
+    BridgeApi(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 

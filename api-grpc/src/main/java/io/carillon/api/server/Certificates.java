@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the server proves itself with. Reads certificate and key anew when their files change. */
+/** The server's TLS certificate and key. Reads certificate and key anew when their files change. */
 final class Certificates implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.server");
     private static final long LOOK_EVERY_SECONDS = 10;

@@ -33,9 +33,9 @@ final class ClientApi extends ClientServiceImplBase {
     private static final int REASON_MAX = 1_000;
     private static final String REASON = "an operator ended the connection";
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    ClientApi(Everywhere nodes) {
+    ClientApi(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 
@@ -57,7 +57,7 @@ final class ClientApi extends ClientServiceImplBase {
     }
 
     private Client find(String clientId) throws Refused {
-        Everywhere.Said said = nodes.ask(ClientPage.question(List.of(clientId), ALL)).understood();
+        NodeFanOut.Said said = nodes.ask(ClientPage.question(List.of(clientId), ALL)).understood();
         ClientJoin parts = new ClientJoin();
         Set<Integer> led = new HashSet<>();
         for (NodeAnswer answer : said.answers().values()) {
@@ -150,7 +150,7 @@ final class ClientApi extends ClientServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
-                    int size = Gathered.size(request.getPageSize());
+                    int size = MergedPage.size(request.getPageSize());
                     return askLeader(
                                     request.getClientId(),
                                     NodeQuestion.newBuilder()

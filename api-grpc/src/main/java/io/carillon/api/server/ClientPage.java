@@ -25,7 +25,7 @@ final class ClientPage {
     /** How often further candidates are looked at before the page is given as it is. */
     private static final int ROUNDS_MAX = 10;
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
     private final ListClientsRequest request;
     private final int size;
     private final ListClientsResponse.Builder page = ListClientsResponse.newBuilder();
@@ -35,10 +35,10 @@ final class ClientPage {
     /** The last client that was looked at. */
     private String last;
 
-    ClientPage(Everywhere nodes, ListClientsRequest request) throws Refused {
+    ClientPage(NodeFanOut nodes, ListClientsRequest request) throws Refused {
         this.nodes = nodes;
         this.request = request;
-        this.size = Gathered.size(request.getPageSize());
+        this.size = MergedPage.size(request.getPageSize());
         this.last = request.getPageToken();
     }
 
@@ -58,14 +58,14 @@ final class ClientPage {
         int wanted = Math.min(DESCRIBED_MAX, size - page.getClientsCount());
         ListClientsRequest conditions =
                 request.toBuilder().setPageSize(wanted).setPageToken(last).build();
-        Everywhere.Said said =
+        NodeFanOut.Said said =
                 nodes.ask(
                                 NodeQuestion.newBuilder()
                                         .setFindClients(
                                                 FindClients.newBuilder().setConditions(conditions))
                                         .build())
                         .understood();
-        Gathered<String> found = new Gathered<>(Comparator.<String>naturalOrder());
+        MergedPage<String> found = new MergedPage<>(Comparator.<String>naturalOrder());
         for (NodeAnswer answer : said.answers().values()) {
             ClientIds ids = answer.getClientIds();
             found.add(ids.getClientIdsList(), ids.getMore(), ids.getCoverage());

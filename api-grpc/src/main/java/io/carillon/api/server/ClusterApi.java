@@ -27,10 +27,10 @@ import io.grpc.stub.StreamObserver;
 final class ClusterApi extends ClusterServiceImplBase {
     private static final int CLIENTS_PER_SECOND = 1_000;
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
     private final ClusterView view;
 
-    ClusterApi(Everywhere nodes) {
+    ClusterApi(NodeFanOut nodes) {
         this.nodes = nodes;
         this.view = new ClusterView(nodes);
     }

@@ -23,15 +23,15 @@ final class ClusterView {
                     .setDescribeShards(DescribeShards.getDefaultInstance())
                     .build();
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    ClusterView(Everywhere nodes) {
+    ClusterView(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 
     Cluster cluster() throws Refused {
         NodeDescription self = nodes.ask(nodes.self(), NODE).getNodeDescription();
-        Everywhere.Said said = nodes.ask(NODE);
+        NodeFanOut.Said said = nodes.ask(NODE);
         Map<String, Node> all = new TreeMap<>();
         said.answers()
                 .forEach((name, answer) -> all.put(name, answer.getNodeDescription().getNode()));

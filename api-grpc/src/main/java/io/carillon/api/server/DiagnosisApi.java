@@ -9,17 +9,19 @@ import io.carillon.api.v1.TraceEvent;
 import io.carillon.api.v1.TraceRequest;
 import io.grpc.stub.StreamObserver;
 
-/** Why a message did or did not arrive, and what goes on. */
+/** The calls for explain, trace and top. */
 final class DiagnosisApi extends DiagnosisServiceImplBase {
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    DiagnosisApi(Everywhere nodes) {
+    DiagnosisApi(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 
     @Override
     public void explain(ExplainRequest request, StreamObserver<Explanation> caller) {
-        Reply.one(caller, () -> new MessageWay(request, NodePaths.of(request, nodes)).explain());
+        Reply.one(
+                caller,
+                () -> new MessageExplanation(request, NodePaths.of(request, nodes)).explain());
     }
 
     @Override

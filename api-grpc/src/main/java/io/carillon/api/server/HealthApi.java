@@ -24,9 +24,9 @@ final class HealthApi extends HealthImplBase {
     private static final NodeQuestion DESCRIBE =
             NodeQuestion.newBuilder().setDescribeNode(DescribeNode.getDefaultInstance()).build();
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    HealthApi(Everywhere nodes) {
+    HealthApi(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 

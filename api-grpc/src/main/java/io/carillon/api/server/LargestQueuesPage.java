@@ -30,13 +30,13 @@ final class LargestQueuesPage {
                     .reversed()
                     .thenComparing(QueueBytes::getClientId);
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
     private final ListLargestQueuesRequest request;
     private final PageOf<QueueBytes> largest;
     private final ListClientsResponse.Builder page = ListClientsResponse.newBuilder();
 
-    LargestQueuesPage(Everywhere nodes, ListLargestQueuesRequest request) throws Refused {
-        int limit = Gathered.limit(request.getLimit());
+    LargestQueuesPage(NodeFanOut nodes, ListLargestQueuesRequest request) throws Refused {
+        int limit = MergedPage.limit(request.getLimit());
         this.nodes = nodes;
         this.request = request.toBuilder().setLimit(limit).build();
         this.largest = new PageOf<>(LARGEST_FIRST, limit);
@@ -60,7 +60,7 @@ final class LargestQueuesPage {
             }
         }
         List<String> clientIds =
-                largest.things(QueueBytes::getSerializedSize, Gathered.BYTES_MAX).stream()
+                largest.things(QueueBytes::getSerializedSize, MergedPage.BYTES_MAX).stream()
                         .map(QueueBytes::getClientId)
                         .toList();
         for (int i = 0; i < clientIds.size(); i += DESCRIBED_MAX) {

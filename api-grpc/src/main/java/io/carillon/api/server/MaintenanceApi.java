@@ -26,9 +26,9 @@ import java.util.concurrent.TimeUnit;
 final class MaintenanceApi extends MaintenanceServiceImplBase {
     private static final long LOOK_MILLIS = 200;
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    MaintenanceApi(Everywhere nodes) {
+    MaintenanceApi(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 
@@ -67,7 +67,7 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
                 () -> {
                     ReloadCertificatesResponse.Builder all =
                             ReloadCertificatesResponse.newBuilder();
-                    Everywhere.Said said = some(request.getNode(), question);
+                    NodeFanOut.Said said = some(request.getNode(), question);
                     for (NodeAnswer answer : said.answers().values()) {
                         all.addAllListeners(answer.getReloadedCertificates().getListenersList());
                     }
@@ -122,11 +122,11 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
      *
      * @throws Refused if none has done it
      */
-    private Everywhere.Said some(String node, NodeQuestion question) throws Refused {
+    private NodeFanOut.Said some(String node, NodeQuestion question) throws Refused {
         if (!node.isEmpty()) {
-            return new Everywhere.Said(Map.of(node, one(node, question)), Map.of());
+            return new NodeFanOut.Said(Map.of(node, one(node, question)), Map.of());
         }
-        Everywhere.Said said = nodes.ask(question);
+        NodeFanOut.Said said = nodes.ask(question);
         if (said.answers().isEmpty()) {
             throw said.refusals().values().iterator().next();
         }

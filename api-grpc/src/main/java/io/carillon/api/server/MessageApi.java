@@ -40,10 +40,10 @@ final class MessageApi extends MessageServiceImplBase {
                     .reversed()
                     .thenComparing(Message::getTopic);
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
     private final BrokerControl control;
 
-    MessageApi(Everywhere nodes, BrokerControl control) {
+    MessageApi(NodeFanOut nodes, BrokerControl control) {
         this.nodes = nodes;
         this.control = control;
     }
@@ -102,8 +102,8 @@ final class MessageApi extends MessageServiceImplBase {
     }
 
     private ListRetainedResponse list(ListRetainedRequest request) throws Refused {
-        int size = Gathered.size(request.getPageSize());
-        Everywhere.Said said =
+        int size = MergedPage.size(request.getPageSize());
+        NodeFanOut.Said said =
                 nodes.ask(
                                 NodeQuestion.newBuilder()
                                         .setListRetained(
@@ -112,8 +112,8 @@ final class MessageApi extends MessageServiceImplBase {
                                                         .setFilter(orAll(request.getFilter())))
                                         .build())
                         .understood();
-        Gathered<Message> all =
-                new Gathered<>(Comparator.comparing(Message::getTopic, TopicOrder.INSTANCE));
+        MergedPage<Message> all =
+                new MergedPage<>(Comparator.comparing(Message::getTopic, TopicOrder.INSTANCE));
         for (NodeAnswer answer : said.answers().values()) {
             RetainedMessages part = answer.getRetained();
             all.add(part.getMessagesList(), part.getMore(), part.getCoverage());
@@ -133,9 +133,9 @@ final class MessageApi extends MessageServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
-                    int limit = Gathered.limit(request.getLimit());
+                    int limit = MergedPage.limit(request.getLimit());
                     PageOf<Message> largest = new PageOf<>(LARGEST_FIRST, limit);
-                    new RetainedTour(nodes, orAll(request.getFilter()), 0, false, limit)
+                    new RetainedScan(nodes, orAll(request.getFilter()), 0, false, limit)
                             .go(
                                     (slice, _) -> {
                                         requireRelease(slice);
@@ -143,7 +143,8 @@ final class MessageApi extends MessageServiceImplBase {
                                     });
                     return ListRetainedResponse.newBuilder()
                             .addAllMessages(
-                                    largest.things(Message::getSerializedSize, Gathered.BYTES_MAX))
+                                    largest.things(
+                                            Message::getSerializedSize, MergedPage.BYTES_MAX))
                             .build();
                 });
     }
@@ -168,7 +169,7 @@ final class MessageApi extends MessageServiceImplBase {
                         throw new Refused(Code.INVALID_ARGUMENT, "levels is 1 or more");
                     }
                     PrefixSums sums = new PrefixSums();
-                    new RetainedTour(
+                    new RetainedScan(
                                     nodes,
                                     orAll(request.getFilter()),
                                     Math.max(1, request.getLevels()),
@@ -189,7 +190,7 @@ final class MessageApi extends MessageServiceImplBase {
                                 Code.INVALID_ARGUMENT, "filter is missing; # stands for all");
                     }
                     PrefixSums sums = new PrefixSums();
-                    new RetainedTour(nodes, request.getFilter(), 0, true, 0)
+                    new RetainedScan(nodes, request.getFilter(), 0, true, 0)
                             .go(
                                     (slice, done) -> {
                                         sums.add(slice.getPrefixesList());

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * What each node makes of a message.
+ * Each node's account of a message.
  *
  * @param answers by the names of nodes
  * @param silent nodes that do not answer, with the reason
@@ -28,8 +28,8 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
      *
      * @throws Refused if there can't be such a message, or nobody answers
      */
-    static NodePaths of(ExplainRequest request, Everywhere nodes) throws Refused {
-        Everywhere.Said said =
+    static NodePaths of(ExplainRequest request, NodeFanOut nodes) throws Refused {
+        NodeFanOut.Said said =
                 nodes.ask(
                         NodeQuestion.newBuilder()
                                 .setFollowMessage(FollowMessage.newBuilder().setMessage(request))
@@ -52,7 +52,7 @@ record NodePaths(Map<String, MessagePath> answers, Map<String, Refused> silent) 
                 .findFirst();
     }
 
-    MessagePath at(String node) {
+    MessagePath pathAt(String node) {
         return answers.getOrDefault(node, MessagePath.getDefaultInstance());
     }
 

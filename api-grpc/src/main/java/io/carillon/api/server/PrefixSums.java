@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How much is retained below each prefix. */
+/** Sums of retained messages by topic prefix. */
 final class PrefixSums {
     private static final int PREFIXES_MAX = 100_000;
     private static final int TOLD_MAX = 1_000;

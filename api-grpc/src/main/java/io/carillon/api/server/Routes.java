@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether messages come from the nodes where they are published to the one that has the session.
+ * Checks that messages get from their publishers' nodes to the one that has the session.
  *
  * @param home has a session of which a subscription matches
  */
@@ -34,10 +34,10 @@ record Routes(NodePaths paths, String home) {
     }
 
     private Step step(String from) {
-        SessionHere session = paths.at(home).getSession();
+        SessionHere session = paths.pathAt(home).getSession();
         String to = session.getDurable() ? "shard " + session.getShard() + " at " + home : home;
         Step.Builder step = Step.newBuilder().setCheck("route").setNode(from);
-        if (!knows(paths.at(from), session)) {
+        if (!knows(paths.pathAt(from), session)) {
             return step.setOutcome(Outcome.STOPS)
                     .setText(from + " does not know that somebody at " + to + " wants that topic")
                     .setNextStep(

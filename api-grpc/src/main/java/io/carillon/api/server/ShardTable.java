@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes say of shards, put together: the newest word on who leads and follows, and of each
+ * Merges the nodes' reports on shards: the newest word on who leads and follows, and of each
  * replica how far it is. One thread.
  */
 final class ShardTable {

@@ -30,9 +30,9 @@ record SubscriptionPage(
     private static final char SEPARATOR = '\0';
 
     static SubscriptionPage read(
-            Everywhere nodes, FindSubscriptions.Builder wanted, int pageSize, String token)
+            NodeFanOut nodes, FindSubscriptions.Builder wanted, int pageSize, String token)
             throws Refused {
-        int size = Gathered.size(pageSize);
+        int size = MergedPage.size(pageSize);
         wanted.setPageSize(size);
         if (!token.isEmpty()) {
             int end = token.indexOf(SEPARATOR);
@@ -44,10 +44,10 @@ record SubscriptionPage(
             wanted.setAfterFilter(token.substring(0, end))
                     .setAfterClientId(token.substring(end + 1));
         }
-        Everywhere.Said said =
+        NodeFanOut.Said said =
                 nodes.ask(NodeQuestion.newBuilder().setFindSubscriptions(wanted).build())
                         .understood();
-        Gathered<Subscription> all = new Gathered<>(ORDER);
+        MergedPage<Subscription> all = new MergedPage<>(ORDER);
         for (NodeAnswer answer : said.answers().values()) {
             Subscriptions part = answer.getSubscriptions();
             all.add(part.getSubscriptionsList(), part.getMore(), part.getCoverage());

@@ -17,18 +17,20 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What keeps the cluster busy: all nodes measure for the same while, again and again. */
+/**
+ * Finds the busiest parts of the cluster: all nodes measure for the same while, again and again.
+ */
 final class Top {
     private static final int SECONDS_MAX = 60;
     private static final int ROWS = 20;
     private static final int ROWS_MAX = 100;
     private static final long ANSWER_MILLIS_MAX = 3_000;
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
     private final int seconds;
     private final int rows;
 
-    Top(Everywhere nodes, TopRequest request) {
+    Top(NodeFanOut nodes, TopRequest request) {
         this.nodes = nodes;
         this.seconds = Math.clamp(request.getIntervalSeconds(), 1, SECONDS_MAX);
         this.rows = request.getRows() <= 0 ? ROWS : Math.min(request.getRows(), ROWS_MAX);
@@ -47,7 +49,7 @@ final class Top {
         }
     }
 
-    private TopFrame frame(Everywhere.Said said) {
+    private TopFrame frame(NodeFanOut.Said said) {
         List<Traffic> each = said.answers().values().stream().map(NodeAnswer::getTraffic).toList();
         Instant now = Instant.now();
         return TopFrame.newBuilder()

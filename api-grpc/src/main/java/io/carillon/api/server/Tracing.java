@@ -21,7 +21,7 @@ final class Tracing {
     private static final int WAIT_MILLIS = 2_000;
     private static final long LOOK_SECONDS = 1;
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
     private final Sink<TraceEvent> sink;
     private final ReadTrace.Builder question;
 
@@ -31,7 +31,7 @@ final class Tracing {
     /** Nodes of which the caller knows that they don't answer. */
     private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
-    Tracing(Everywhere nodes, TraceRequest request, Sink<TraceEvent> sink) {
+    Tracing(NodeFanOut nodes, TraceRequest request, Sink<TraceEvent> sink) {
         this.nodes = nodes;
         this.sink = sink;
         this.question =

@@ -25,9 +25,9 @@ import java.util.List;
 final class UserApi extends UserServiceImplBase {
     private static final String SCRAM = "SCRAM-";
 
-    private final Everywhere nodes;
+    private final NodeFanOut nodes;
 
-    UserApi(Everywhere nodes) {
+    UserApi(NodeFanOut nodes) {
         this.nodes = nodes;
     }
 
@@ -90,7 +90,7 @@ final class UserApi extends UserServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
-                    Everywhere.Said said = nodes.ask(question).understood();
+                    NodeFanOut.Said said = nodes.ask(question).understood();
                     ReloadUsersResponse.Builder all = ReloadUsersResponse.newBuilder();
                     said.answers()
                             .forEach(
@@ -167,7 +167,7 @@ final class UserApi extends UserServiceImplBase {
     }
 
     private ChangeUserResponse changed(NodeQuestion question) throws Refused {
-        Everywhere.Said said = nodes.ask(question).understood();
+        NodeFanOut.Said said = nodes.ask(question).understood();
         ChangeUserResponse.Builder all = ChangeUserResponse.newBuilder();
         said.answers().keySet().forEach(node -> all.addNodesBuilder().setNode(node));
         said.refusals()

@@ -19,17 +19,17 @@ import java.util.TreeSet;
 final class UserPage {
     private UserPage() {}
 
-    static ListUsersResponse read(Everywhere nodes, ListUsersRequest request) throws Refused {
-        int size = Gathered.size(request.getPageSize());
+    static ListUsersResponse read(NodeFanOut nodes, ListUsersRequest request) throws Refused {
+        int size = MergedPage.size(request.getPageSize());
         FindUsers question =
                 FindUsers.newBuilder()
                         .setPattern(request.getName())
                         .setAfter(request.getPageToken())
                         .setPageSize(size)
                         .build();
-        Everywhere.Said said =
+        NodeFanOut.Said said =
                 nodes.ask(NodeQuestion.newBuilder().setFindUsers(question).build()).understood();
-        Gathered<User> all = new Gathered<>(Comparator.comparing(User::getName));
+        MergedPage<User> all = new MergedPage<>(Comparator.comparing(User::getName));
         Map<String, Set<String>> missingAt = new HashMap<>();
         said.answers()
                 .forEach(

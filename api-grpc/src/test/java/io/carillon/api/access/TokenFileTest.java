@@ -63,9 +63,9 @@ final class TokenFileTest {
                 "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(written)));
         String text = Files.readString(written).strip();
         assertTrue(text.matches(LocalToken.FORM), text);
-        assertTrue(token.is(text));
+        assertTrue(token.matches(text));
         LocalToken.write(folder);
-        assertTrue(!token.is(Files.readString(written).strip()), "each start has its own");
+        assertTrue(!token.matches(Files.readString(written).strip()), "each start has its own");
     }
 
     private void change(String text, int seconds) throws IOException {

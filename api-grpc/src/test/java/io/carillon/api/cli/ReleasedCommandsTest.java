@@ -24,7 +24,7 @@ final class ReleasedCommandsTest {
     void commandsAndOptionsAreKept() throws IOException {
         try (Carillonctl root = new Carillonctl(Map.of())) {
             CommandLine line = new CommandLine(root);
-            Nouns.add(line);
+            Subcommands.add(line);
             command(line.getCommandSpec());
             exitCodes(root, line);
         }

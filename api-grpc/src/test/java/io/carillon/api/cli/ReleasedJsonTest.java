@@ -50,7 +50,7 @@ final class ReleasedJsonTest {
     @Test
     void fieldsAreKept() throws IOException {
         CommandLine line = new CommandLine(new Carillonctl(Map.of()));
-        Nouns.add(line);
+        Subcommands.add(line);
         try (FullAnswers node = new FullAnswers()) {
             run(line.getCommandSpec(), node);
         }

@@ -37,7 +37,7 @@ final class UserApiTest {
     private static final ByteString PASSWORD = ByteString.copyFromUtf8("pencil");
 
     private final Nodes nodes = new Nodes();
-    private final UserApi api = new UserApi(new Everywhere(nodes));
+    private final UserApi api = new UserApi(new NodeFanOut(nodes));
 
     /** Each has users with the kinds of their hashes, or is away. */
     private static final class Nodes implements BrokerControl {

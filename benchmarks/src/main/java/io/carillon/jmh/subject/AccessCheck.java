@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What access rules cost where a connection does not remember the answer: the file has a rule for
+ * Measures access rules where a connection has not cached the answer: the file has a rule for
  * everybody, with the client id in it, and so many more for this user; the last one allows.
  */
 @State(Scope.Thread)

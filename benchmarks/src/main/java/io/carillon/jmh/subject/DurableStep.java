@@ -83,7 +83,7 @@ public class DurableStep {
             throw new IllegalStateException("the queue of the session is full");
         }
         session.outbox().committed(queued.seq());
-        session.outbox().pump(0, shard);
+        session.outbox().sendQueued(0, shard);
     }
 
     private long settle() {

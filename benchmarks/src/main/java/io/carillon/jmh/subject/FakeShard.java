@@ -10,7 +10,7 @@ import io.carillon.session.Effects;
 import io.carillon.session.QueueStore;
 import java.util.List;
 
-/** What a durable session sees of its shard, with nothing behind it: no record is kept. */
+/** A durable session's view of its shard, with nothing behind it: no record is kept. */
 final class FakeShard implements Effects, QueueStore {
     private long records;
     private int lastPublishId;

@@ -6,7 +6,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicTrie;
 
-/** What the filters of a trie look like. Each topic of a device is matched by one of them. */
+/** The shapes of the filters in a trie. Each topic of a device is matched by one of them. */
 public enum Filters {
     EXACT,
     WILDCARD,

@@ -2,7 +2,7 @@ package io.carillon.jmh.subject;
 
 import io.carillon.cluster.replication.SyncPolicy;
 
-/** When what was written is brought to the disk. */
+/** The sync policy of a run. */
 public enum Fsync {
     ALWAYS,
     NEVER;

@@ -5,7 +5,7 @@ import io.carillon.topic.Subscriber;
 /** A subscriber of which only the trie knows. */
 record Listener(String clientId) implements Subscriber {
     @Override
-    public int lane() {
+    public int deliveryLoop() {
         return 0;
     }
 

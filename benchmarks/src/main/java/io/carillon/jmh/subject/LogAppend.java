@@ -35,7 +35,7 @@ public class LogAppend {
     @Setup
     public void setUp() throws IOException {
         store = new TemporaryStore();
-        log = LocalLog.on(committer, store.store(), LocalLogSettings.of(fsync.policy()));
+        log = LocalLog.create(committer, store.store(), LocalLogSettings.of(fsync.policy()));
         QueueWriter writer = new QueueWriter(log, 0, count -> committed += count);
         loop.execute(() -> log.open(writer.shard(), loop, writer));
         loop.runUntilIdle();

@@ -16,7 +16,7 @@ import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.Advance;
 import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.QueuesChanged;
-import io.carillon.shard.StateWriter;
+import io.carillon.shard.store.StateWriter;
 import io.carillon.storage.Batch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

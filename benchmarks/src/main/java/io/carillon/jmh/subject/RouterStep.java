@@ -5,7 +5,7 @@ import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.shard.Publication;
+import io.carillon.shard.api.Publication;
 import io.carillon.topic.LiveMatch;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;

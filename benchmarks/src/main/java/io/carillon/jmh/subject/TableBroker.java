@@ -6,7 +6,7 @@ import io.carillon.auth.Authorizer;
 import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.SyncPolicy;
-import io.carillon.config.AnonymousPolicy;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.delivery.LocalShardDelivery;
 import io.carillon.delivery.Router;
 import io.carillon.loop.ManualLoop;
@@ -17,19 +17,19 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.UserProperties;
-import io.carillon.net.Broker;
-import io.carillon.net.ClientLimits;
 import io.carillon.net.ConnectionFactory;
-import io.carillon.net.ListenerInfo;
-import io.carillon.net.RouteBarrier;
-import io.carillon.net.lane.EventLoopDeliveries;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ClientLimits;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.connection.RouteBarrier;
+import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.record.ShardRecord;
-import io.carillon.shard.Rights;
-import io.carillon.shard.RouteAnnouncer;
-import io.carillon.shard.ShardMetrics;
-import io.carillon.shard.ShardRouter;
-import io.carillon.shard.ShardSettings;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.ShardSettings;
 import io.carillon.storage.memory.MemoryStore;
 import io.carillon.topic.TopicTrie;
 import io.netty.bootstrap.Bootstrap;
@@ -44,7 +44,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * drives, connections without sockets, and a store in memory.
  */
 final class TableBroker {
-    private static final long LANE_BYTES_MAX = 16L << 20;
+    private static final long INBOX_BYTES_MAX = 16L << 20;
     private static final MqttVersion VERSION = MqttVersion.V3_1_1;
     private static final ListenerInfo LISTENER =
             new ListenerInfo(
@@ -61,22 +61,23 @@ final class TableBroker {
     TableBroker() {
         MemoryStore store = new MemoryStore(TemporaryStore.spaces());
         LocalLog<ShardRecord> log =
-                LocalLog.on(committer, store, LocalLogSettings.of(new SyncPolicy.LeftToSystem()));
-        EventLoopDeliveries lanes = EventLoopDeliveries.of(io, LANE_BYTES_MAX);
+                LocalLog.create(
+                        committer, store, LocalLogSettings.of(new SyncPolicy.LeftToSystem()));
+        EventLoopDeliveries deliveryLoops = EventLoopDeliveries.of(io, INBOX_BYTES_MAX);
         AtomicReference<ShardRouter> publisher = new AtomicReference<>();
         ClientLimits limits = ClientLimits.DEFAULT;
         Shards shards =
                 Shards.of(
                         1,
                         List.of(shardLoop),
-                        lanes.lanes().size(),
+                        deliveryLoops.deliveryLoops().size(),
                         log,
                         _ -> store,
                         topics,
                         RouteAnnouncer.NONE,
                         publisher::get,
                         null,
-                        Rights.UNCHANGED,
+                        PublishRights.UNCHANGED,
                         Sample.CLOCK,
                         new ShardSettings(limits.queue(), true, 1_000, 1_000, 1 << 20, 100_000),
                         new ShardMetrics());
@@ -86,8 +87,8 @@ final class TableBroker {
         router =
                 new Router(
                         topics,
-                        lanes.lanes(),
-                        new LocalShardDelivery(lanes.lanes().size(), shards));
+                        deliveryLoops.deliveryLoops(),
+                        new LocalShardDelivery(deliveryLoops.deliveryLoops().size(), shards));
         publisher.set(router);
         shards.begin();
         connections =
@@ -95,7 +96,7 @@ final class TableBroker {
                         new Broker(
                                 limits,
                                 DecoderLimits.DEFAULT,
-                                lanes,
+                                deliveryLoops,
                                 topics,
                                 router,
                                 shards,

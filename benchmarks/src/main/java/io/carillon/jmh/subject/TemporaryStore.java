@@ -1,7 +1,7 @@
 package io.carillon.jmh.subject;
 
 import io.carillon.cluster.replication.LocalLog;
-import io.carillon.shard.Spaces;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
 import io.carillon.storage.rocks.RocksSettings;

@@ -9,10 +9,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has been applied in this turn and is to be told to the speakers at its end, the last version
- * of each owner only. It waits for what was begun before it was applied, but not for ever; what is
- * applied meanwhile waits behind it. One that is lost is made up for: who misses it tells a digest
- * again. On the loop.
+ * Collects the versions applied in this turn, the last of each source only, and confirms them at
+ * its end. It waits for what was begun before it was applied, but not for ever; what is applied
+ * meanwhile waits behind it. One that is lost is made up for: who misses it tells a digest again.
+ * On the loop.
  */
 final class Acknowledgements {
     private final InterestContext here;
@@ -25,15 +25,15 @@ final class Acknowledgements {
         this.here = here;
     }
 
-    void add(NodeId speaker, SourceEpoch sourceEpoch, long version) {
-        turn.computeIfAbsent(speaker, _ -> new LinkedHashMap<>())
+    void add(NodeId announcingNode, SourceEpoch sourceEpoch, long version) {
+        turn.computeIfAbsent(announcingNode, _ -> new LinkedHashMap<>())
                 .put(sourceEpoch.source(), new Position(sourceEpoch, version));
         here.touched().run();
     }
 
-    /** Tells a speaker whose reign is over of the later one; confirms nothing of that. */
-    void refer(NodeId speaker, SourceEpoch later) {
-        turn.computeIfAbsent(speaker, _ -> new LinkedHashMap<>())
+    /** Tells an announcer whose source epoch is over of the later one; confirms nothing of that. */
+    void refer(NodeId announcingNode, SourceEpoch later) {
+        turn.computeIfAbsent(announcingNode, _ -> new LinkedHashMap<>())
                 .putIfAbsent(later.source(), new Position(later, 0));
         here.touched().run();
     }
@@ -76,8 +76,8 @@ final class Acknowledgements {
         }
         waiting = null;
         due.forEach(
-                (speaker, positions) ->
-                        here.send(speaker, new Applied(List.copyOf(positions.values()))));
+                (announcingNode, positions) ->
+                        here.send(announcingNode, new Applied(List.copyOf(positions.values()))));
         if (!turn.isEmpty()) {
             here.touched().run();
         }

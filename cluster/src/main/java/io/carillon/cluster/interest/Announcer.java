@@ -215,7 +215,7 @@ public final class Announcer {
     void answer(NodeId peer, Ask ask) {
         if (speaks() && ask.sourceEpoch().epoch().equals(epoch)) {
             flush(); // the answer is as of a version, and all up to that version is on its way
-            here.send(peer, Answers.to(ask, table, version));
+            here.send(peer, Answers.answer(ask, table, version));
         }
     }
 
@@ -238,7 +238,7 @@ public final class Announcer {
                 epoch = new Epoch(later.generation() + 1, later.term());
                 LOG.warn("peers knew {} under a later start; goes on as {}", source, sourceEpoch());
                 followers.values().forEach(each -> each.restart(version));
-                rewritePages(); // they bear the reign
+                rewritePages(); // they bear the source epoch
             }
         }
         here.touched().run();

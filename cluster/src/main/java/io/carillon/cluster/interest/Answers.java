@@ -8,11 +8,10 @@ import io.carillon.cluster.interest.Message.Split;
 import java.util.List;
 
 /**
- * What a speaker answers to a question about a range: that it is the same, what is wanted in it if
- * that is little, or the digests of its parts. Where both have most in common, parts are made so
- * small that few strings are sent for a difference; where they don't, so large that a page is worth
- * its round trip. What is much is never one answer, so that the asker's loop gets to other work in
- * between.
+ * Answers questions about a range of hashes: that it is the same, what is wanted in it if that is
+ * little, or the digests of its parts. Where both have most in common, parts are made so small that
+ * few strings are sent for a difference; where they don't, so large that a page is worth its round
+ * trip. What is much is never one answer, so that the asker's loop gets to other work in between.
  */
 final class Answers {
     /** A page with so few strings is cheaper than another question. */
@@ -26,7 +25,7 @@ final class Answers {
 
     private Answers() {}
 
-    static Answer to(Ask ask, WantTable table, long version) {
+    static Answer answer(Ask ask, WantTable table, long version) {
         Range range = ask.range();
         Digest own = table.digest(range);
         if (own.equals(ask.digest())) {

@@ -8,9 +8,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who waits until peers have applied what was announced. All callers of a turn share one barrier;
- * when {@link #WAITING_MAX} of them wait, callers gather in the next one for longer than a turn. On
- * the loop.
+ * Holds callers until peers have applied what was announced. All callers of a turn share one
+ * barrier; when {@link #WAITING_MAX} of them wait, callers gather in the next one for longer than a
+ * turn. On the loop.
  */
 final class Barriers {
     private static final int WAITING_MAX = 1_024;

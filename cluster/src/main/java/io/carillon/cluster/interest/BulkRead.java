@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an owner's pages from the shared map, where next to nothing is known of many strings: so a
- * node that joins takes them from all members instead of having every speaker's loop send them.
+ * node that joins takes them from all members instead of having every announcer's loop send them.
  * What is read may be old; the repair that follows compares it. On the loop.
  */
 final class BulkRead {
-    /** Fewer strings come from the speaker as quickly. */
+    /** Fewer strings come from the announcer as quickly. */
     static final int STRINGS_MIN = 8_192;
 
     private static final int READS_MAX = 16;
@@ -18,17 +18,21 @@ final class BulkRead {
 
     private final RemoteInterest remote;
     private final SourceEpoch sourceEpoch;
-    private final NodeId speaker;
+    private final NodeId announcingNode;
     private final InterestContext here;
     private int next;
     private int reading;
     private int idleTicks;
     private boolean cancelled;
 
-    BulkRead(RemoteInterest remote, SourceEpoch sourceEpoch, NodeId speaker, InterestContext here) {
+    BulkRead(
+            RemoteInterest remote,
+            SourceEpoch sourceEpoch,
+            NodeId announcingNode,
+            InterestContext here) {
         this.remote = remote;
         this.sourceEpoch = sourceEpoch;
-        this.speaker = speaker;
+        this.announcingNode = announcingNode;
         this.here = here;
     }
 
@@ -38,7 +42,7 @@ final class BulkRead {
             next++;
             reading++;
             here.pages()
-                    .read(speaker, key)
+                    .read(announcingNode, key)
                     .whenComplete(
                             (content, failure) ->
                                     here.loop().execute(() -> arrived(content, failure)));
@@ -82,7 +86,7 @@ final class BulkRead {
                 remote.held().apply(page.wants());
             }
         } catch (MalformedMessage e) {
-            here.counters().refusedMessages++; // the speaker has what stood there
+            here.counters().refusedMessages++; // the announcer has what stood there
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.carillon.cluster.interest;
 
-/** What has happened, counted. On the loop. */
+/** Counters of this package. On the loop. */
 final class Counters {
     long changesAnnounced;
     long changesApplied;

@@ -1,7 +1,7 @@
 package io.carillon.cluster.interest;
 
 /**
- * What a set of wanted strings is compared by, without regard to order: how many, and a sum of 128
+ * The digest of a set of wanted strings, independent of their order: how many, and a sum of 128
  * bits over a 64-bit fingerprint of each.
  *
  * @param high the upper half of the sum; carries don't come over from the lower

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What messages are made of, as bytes. */
+/** Encodes and decodes the fields of messages. */
 final class Fields {
     private static final int NODE = 1;
     private static final int SHARD = 2;
@@ -20,8 +20,8 @@ final class Fields {
     private static final int ADD_WITH_ATTRIBUTES = 2;
     private static final int REMOVE = 3;
 
-    /** A reign takes at least so many bytes, and what is counted after it is not shorter. */
-    static final int REIGN_BYTES_MIN = 4;
+    /** A source epoch takes at least so many bytes, and what is counted after it is not shorter. */
+    static final int SOURCE_EPOCH_BYTES_MIN = 4;
 
     static final int CHANGE_BYTES_MIN = 2;
     static final int DIGEST_BYTES_MIN = 17;
@@ -32,7 +32,7 @@ final class Fields {
         return in.getNumber(0, Long.MAX_VALUE);
     }
 
-    static void reign(FieldWriter out, SourceEpoch sourceEpoch) {
+    static void sourceEpoch(FieldWriter out, SourceEpoch sourceEpoch) {
         switch (sourceEpoch.source()) {
             case InterestSource.OfNode of -> {
                 out.putByte(NODE);
@@ -64,7 +64,7 @@ final class Fields {
     }
 
     static void state(FieldWriter out, State state) {
-        reign(out, state.sourceEpoch());
+        sourceEpoch(out, state.sourceEpoch());
         out.putNumber(state.version());
         digest(out, state.digest());
     }
@@ -74,7 +74,7 @@ final class Fields {
     }
 
     static void position(FieldWriter out, Position position) {
-        reign(out, position.sourceEpoch());
+        sourceEpoch(out, position.sourceEpoch());
         out.putNumber(position.version());
     }
 

@@ -4,7 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.interest.Barriers.Barrier;
 import java.util.ArrayDeque;
 
-/** How far one peer has applied what one owner wants, as the speaker knows it. On the loop. */
+/** The announcer's record of how far one peer has applied one source's changes. On the loop. */
 final class Follower {
     private record Waiting(long version, Barrier barrier) {}
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the listener was told that another owner wants, and nothing else: each change goes to both.
- * On the loop.
+ * The strings of another source that the listener was told of, and nothing else: each change goes
+ * to both. On the loop.
  */
 final class HeldWants {
     private static final int CHANGES_PER_CALL_MAX = 1_024;

@@ -1,8 +1,8 @@
 package io.carillon.cluster.interest;
 
 /**
- * What this node has begun by what it knew before. Whoever hears that it knows more may rely on
- * that being done.
+ * Work that this node began on earlier knowledge. Whoever hears that it knows more may rely on that
+ * being done.
  */
 @FunctionalInterface
 public interface InFlightWork {

@@ -220,7 +220,7 @@ public final class Interest implements AutoCloseable {
         return remoteSources.isCaughtUp();
     }
 
-    /** True if this node speaks for the owner, or has applied all that its speaker has told. */
+    /** True if this node speaks for the owner, or has applied all that its announcer has told. */
     public boolean knows(InterestSource source) {
         here.loop().assertInside();
         Announcer own = localSources.of(source);

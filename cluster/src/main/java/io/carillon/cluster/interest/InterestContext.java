@@ -5,7 +5,7 @@ import io.carillon.loop.Loop;
 import java.util.function.ToLongFunction;
 
 /**
- * What all parts of one node's {@link Interest} work with.
+ * The dependencies that all parts of one node's {@link Interest} share.
  *
  * @param prior what is under way by what was known before
  * @param touched asks for the end of this turn to be attended to

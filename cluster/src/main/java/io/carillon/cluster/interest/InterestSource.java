@@ -3,7 +3,10 @@ package io.carillon.cluster.interest;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 
-/** Who wants strings. At most one node speaks for an owner at a time, under an epoch. */
+/**
+ * A node or a shard that wants strings. At most one node speaks for an owner at a time, under an
+ * epoch.
+ */
 public sealed interface InterestSource {
 
     /** What goes with the node: it alone speaks for itself, under the number of its start. */

@@ -1,7 +1,7 @@
 package io.carillon.cluster.interest;
 
 /**
- * What {@link Interest} holds and has done.
+ * Sizes and counters of {@link Interest}.
  *
  * @param announcedStrings strings wanted by owners that this node speaks for
  * @param knownStrings strings wanted by other owners

@@ -1,6 +1,6 @@
 package io.carillon.cluster.interest;
 
-/** What came from another node or from the shared map is not what this package writes. */
+/** Thrown for bytes from a peer or the shared map that this package did not write. */
 final class MalformedMessage extends RuntimeException {
     private static final long serialVersionUID = 1;
 

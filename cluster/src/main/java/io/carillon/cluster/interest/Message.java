@@ -2,7 +2,7 @@ package io.carillon.cluster.interest;
 
 import java.util.List;
 
-/** What nodes tell each other about what is wanted. */
+/** A message between nodes about wanted strings. */
 sealed interface Message {
 
     /**
@@ -21,7 +21,7 @@ sealed interface Message {
     /** Up to which versions the sender has applied everything. */
     record Applied(List<Position> positions) implements Message {}
 
-    /** A version of an owner; 0 in a later reign if the one spoken of is over. */
+    /** A version of an owner; 0 in a later source epoch if the one spoken of is over. */
     record Position(SourceEpoch sourceEpoch, long version) {}
 
     /**

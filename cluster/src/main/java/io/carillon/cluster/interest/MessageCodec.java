@@ -88,7 +88,8 @@ final class MessageCodec {
                     case STATES -> {
                         boolean answerWanted = in.getByte() == 1;
                         yield new States(
-                                Fields.list(in, Fields.REIGN_BYTES_MIN, () -> Fields.state(in)),
+                                Fields.list(
+                                        in, Fields.SOURCE_EPOCH_BYTES_MIN, () -> Fields.state(in)),
                                 answerWanted);
                     }
                     case CHANGES ->
@@ -100,7 +101,9 @@ final class MessageCodec {
                     case APPLIED ->
                             new Applied(
                                     Fields.list(
-                                            in, Fields.REIGN_BYTES_MIN, () -> Fields.position(in)));
+                                            in,
+                                            Fields.SOURCE_EPOCH_BYTES_MIN,
+                                            () -> Fields.position(in)));
                     case ASK ->
                             new Ask(
                                     Fields.sourceEpoch(in),
@@ -136,7 +139,7 @@ final class MessageCodec {
         FieldWriter out = new FieldWriter(64 * page.wants().size());
         out.putByte(VERSION);
         out.putByte(SHARED_PAGE);
-        Fields.reign(out, page.sourceEpoch());
+        Fields.sourceEpoch(out, page.sourceEpoch());
         Fields.wants(out, page.wants());
         return out.toBytes();
     }
@@ -180,7 +183,7 @@ final class MessageCodec {
 
     private static void head(FieldWriter out, int kind, SourceEpoch sourceEpoch, long number) {
         out.putByte(kind);
-        Fields.reign(out, sourceEpoch);
+        Fields.sourceEpoch(out, sourceEpoch);
         out.putNumber(number);
     }
 }

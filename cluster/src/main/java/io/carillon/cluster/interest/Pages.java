@@ -1,6 +1,6 @@
 package io.carillon.cluster.interest;
 
-/** Which part of an owner's strings stands on which page of the shared map: by hash. */
+/** Maps a source's strings to pages of the shared map: by hash. */
 final class Pages {
     private static final int BITS = Integer.numberOfTrailingZeros(SharedPages.PAGES);
 

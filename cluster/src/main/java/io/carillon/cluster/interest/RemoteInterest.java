@@ -9,11 +9,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows of an owner that another node speaks for. It is always exactly what the
- * listener was told.
+ * This node's copy of a source that another node announces. It is always exactly what the listener
+ * was told.
  *
  * <p>Changes are applied in the order of their versions and without a gap, or not at all. Where
- * there is a gap, or the digest differs, a {@link Repair} compares ranges with the speaker; its
+ * there is a gap, or the digest differs, a {@link Repair} compares ranges with the announcer; its
  * first answer gives the version from which changes are applied again, each on top of what is
  * there: a range that was right stays right, and one that was wrong is replaced as of a later
  * version. On the loop.
@@ -25,9 +25,9 @@ final class RemoteInterest {
         COMPLETE,
         /** The shared map is read, since most is missing. */
         READING,
-        /** Ranges are compared with the speaker. */
+        /** Ranges are compared with the announcer. */
         REPAIRING,
-        /** Something is missing, and the speaker is out of reach. */
+        /** Something is missing, and the announcer is out of reach. */
         ORPHANED,
         /** The owner is gone: the listener is told so, by and by. */
         LEAVING
@@ -40,7 +40,7 @@ final class RemoteInterest {
 
     private Phase phase = Phase.ORPHANED;
     private @Nullable Epoch epoch;
-    private @Nullable NodeId speaker;
+    private @Nullable NodeId announcingNode;
 
     /** As of which version the table is, where {@link #placed}. */
     private long version;
@@ -53,7 +53,7 @@ final class RemoteInterest {
 
     private @Nullable Repair repair;
     private @Nullable BulkRead bulkRead;
-    private @Nullable Departure departure;
+    private @Nullable InterestWithdrawal departure;
 
     RemoteInterest(InterestContext here, InterestSource source, Acknowledgements acknowledgements) {
         this.here = here;
@@ -74,15 +74,15 @@ final class RemoteInterest {
         return phase == Phase.COMPLETE;
     }
 
-    boolean isLeaving(Departure by) {
+    boolean isLeaving(InterestWithdrawal by) {
         return phase == Phase.LEAVING && by.equals(departure);
     }
 
     boolean isSpokenForBy(NodeId peer) {
-        return peer.equals(speaker);
+        return peer.equals(announcingNode);
     }
 
-    /** The speaker has told its version and digest. */
+    /** The announcer has told its version and digest. */
     void told(NodeId from, State state) {
         if (isOver(from, state.sourceEpoch().epoch())) {
             return;
@@ -98,7 +98,8 @@ final class RemoteInterest {
             return;
         }
         held.reserve(state.digest().count());
-        // Who has confirmed versions of this reign must not take back what older pages don't have.
+        // Who has confirmed versions of this source epoch must not take back what older pages don't
+        // have.
         if (!state.sourceEpoch().epoch().equals(completeIn)
                 && held.table().size() < state.digest().count() / 2
                 && state.digest().count() >= BulkRead.STRINGS_MIN) {
@@ -108,7 +109,7 @@ final class RemoteInterest {
         }
     }
 
-    /** The speaker has sent changes. */
+    /** The announcer has sent changes. */
     void changed(NodeId from, Changes changes) {
         if (isOver(from, changes.sourceEpoch().epoch())) {
             return;
@@ -135,7 +136,7 @@ final class RemoteInterest {
         acknowledge();
     }
 
-    /** The speaker has answered a question of the repair. */
+    /** The announcer has answered a question of the repair. */
     void answered(NodeId from, Answer answer) {
         if (repair == null || !continues(from, answer.sourceEpoch().epoch())) {
             return;
@@ -163,7 +164,7 @@ final class RemoteInterest {
         }
     }
 
-    /** What is known may be old; it stays until the speaker has said more. */
+    /** What is known may be old; it stays until the announcer has said more. */
     void outdate() {
         if (phase == Phase.COMPLETE) {
             rest(Phase.ORPHANED);
@@ -186,12 +187,13 @@ final class RemoteInterest {
         if (epoch == null || epoch.compareTo(sourceEpoch.epoch()) <= 0) {
             rest(Phase.COMPLETE);
             epoch = sourceEpoch.epoch();
-            speaker = here.self();
+            announcingNode = here.self();
             version = lastVersion;
             placed = true;
             held.become(strings);
         } else if (!epoch.equals(completeIn)) {
-            // A later speaker is being compared with: until then, rather too much than too little.
+            // A later announcer is being compared with: until then, rather too much than too
+            // little.
             held.addMissing(strings);
             if (phase == Phase.REPAIRING) {
                 repair(); // what was compared already has changed
@@ -202,7 +204,7 @@ final class RemoteInterest {
     /** Takes everything back, a part at a turn, unless the owner comes again; then tells so. */
     void leave(Runnable whenLeft) {
         rest(Phase.LEAVING);
-        departure = new Departure(this, here.loop(), whenLeft);
+        departure = new InterestWithdrawal(this, here.loop(), whenLeft);
         departure.step();
     }
 
@@ -214,18 +216,18 @@ final class RemoteInterest {
         acknowledge();
     }
 
-    /** Compares with the speaker, from the beginning. */
+    /** Compares with the announcer, from the beginning. */
     void repair() {
         rest(Phase.REPAIRING);
         here.counters().repairs++;
-        repair = new Repair(this, sourceEpoch(), speaker(), here);
+        repair = new Repair(this, sourceEpoch(), announcingNode(), here);
         repair.start();
     }
 
     private void read() {
         rest(Phase.READING);
         here.counters().bulkReads++;
-        bulkRead = new BulkRead(this, sourceEpoch(), speaker(), here);
+        bulkRead = new BulkRead(this, sourceEpoch(), announcingNode(), here);
         bulkRead.start();
     }
 
@@ -249,17 +251,17 @@ final class RemoteInterest {
     }
 
     private boolean continues(NodeId from, Epoch spokenIn) {
-        return spokenIn.equals(epoch) && from.equals(speaker);
+        return spokenIn.equals(epoch) && from.equals(announcingNode);
     }
 
     private void adopt(NodeId from, Epoch spokenIn) {
         epoch = spokenIn;
-        speaker = from;
+        announcingNode = from;
     }
 
     private void acknowledge() {
         if (phase == Phase.COMPLETE) {
-            acknowledgements.add(speaker(), sourceEpoch(), version);
+            acknowledgements.add(announcingNode(), sourceEpoch(), version);
         }
     }
 
@@ -267,7 +269,7 @@ final class RemoteInterest {
         return new SourceEpoch(source, Objects.requireNonNull(epoch, "nobody has spoken yet"));
     }
 
-    private NodeId speaker() {
-        return Objects.requireNonNull(speaker, "nobody has spoken yet");
+    private NodeId announcingNode() {
+        return Objects.requireNonNull(announcingNode, "nobody has spoken yet");
     }
 }

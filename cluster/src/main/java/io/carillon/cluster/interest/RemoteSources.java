@@ -90,7 +90,7 @@ final class RemoteSources {
         }
     }
 
-    /** Somebody speaks for an owner whose reign is over. */
+    /** Somebody speaks for an owner whose source epoch is over. */
     void refer(NodeId from, SourceEpoch later) {
         acknowledgements.refer(from, later);
     }

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Compares an owner's strings with its speaker, range by range: asks for all, then for those parts
- * that differ, a bounded number at a time and the finest first. On the loop.
+ * Compares an owner's strings with its announcer, range by range: asks for all, then for those
+ * parts that differ, a bounded number at a time and the finest first. On the loop.
  */
 final class Repair {
     private static final int ASKED_MAX = 16;
@@ -20,7 +20,7 @@ final class Repair {
 
     private final RemoteInterest remote;
     private final SourceEpoch sourceEpoch;
-    private final NodeId speaker;
+    private final NodeId announcingNode;
     private final InterestContext here;
 
     /** Ranges that differ; those of one split, at most 1,024, for each level under way. */
@@ -29,10 +29,14 @@ final class Repair {
     private final Map<Long, Range> asked = new HashMap<>();
     private int idleTicks;
 
-    Repair(RemoteInterest remote, SourceEpoch sourceEpoch, NodeId speaker, InterestContext here) {
+    Repair(
+            RemoteInterest remote,
+            SourceEpoch sourceEpoch,
+            NodeId announcingNode,
+            InterestContext here) {
         this.remote = remote;
         this.sourceEpoch = sourceEpoch;
-        this.speaker = speaker;
+        this.announcingNode = announcingNode;
         this.here = here;
     }
 
@@ -107,7 +111,7 @@ final class Repair {
             Range range = toAsk.peek();
             long id = here.counters().rangesAsked + 1; // unlike any other on this node
             Ask ask = new Ask(sourceEpoch, id, range, remote.held().table().digest(range));
-            if (!here.send(speaker, ask)) {
+            if (!here.send(announcingNode, ask)) {
                 return;
             }
             here.counters().rangesAsked = id;

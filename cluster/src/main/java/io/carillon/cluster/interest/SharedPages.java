@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The map that all nodes share. Each node has a part of it, empty when the node starts, in which it
  * alone writes: what the owners that it speaks for want, in pages by hash. It may lag, and lose or
- * bring back pages: who reads it compares with the speaker afterwards. Called on the loop; never
+ * bring back pages: who reads it compares with the announcer afterwards. Called on the loop; never
  * blocks; stages may complete on any thread.
  */
 public interface SharedPages {

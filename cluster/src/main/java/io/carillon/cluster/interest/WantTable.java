@@ -6,9 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one owner wants, in the order of the strings' hashes: an open table in which the hash's
- * place among all hashes is its place in the table. So the strings of a {@link Range} lie side by
- * side, and the digest of any range is one walk over neighbours, without a tree kept for it.
+ * The strings that one source wants, in the order of their hashes: an open table in which the
+ * hash's place among all hashes is its place in the table. So the strings of a {@link Range} lie
+ * side by side, and the digest of any range is one walk over neighbours, without a tree kept for
+ * it.
  *
  * <p>A string takes its hash and a reference, 12 bytes, and a table is filled by a half to three
  * quarters: 16 to 24 bytes. The strings themselves are the caller's. One thread.

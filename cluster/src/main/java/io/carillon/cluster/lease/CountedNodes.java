@@ -6,23 +6,23 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Whom a node counts on among those in reach. Not on one that says that it counts on nobody: it is
- * about to stop. And, while it holds the lease, on one that has just started only once that one
- * counts on the same nodes: until then it agrees to nothing, and all others would lose their lease
- * by it. For one thread; bounded by the names of nodes.
+ * Selects the nodes, among those in reach, that this one counts on. Not on one that says that it
+ * counts on nobody: it is about to stop. And, while it holds the lease, on one that has just
+ * started only once that one counts on the same nodes: until then it agrees to nothing, and all
+ * others would lose their lease by it. For one thread; bounded by the names of nodes.
  */
 final class CountedNodes {
-    private record Word(Incarnation by, long word) {}
+    private record Report(Incarnation by, long word) {}
 
     /** What each said last. */
-    private final Map<NodeId, Word> words = new HashMap<>();
+    private final Map<NodeId, Report> words = new HashMap<>();
 
     /** The starts that were counted on before. */
     private final Map<NodeId, Incarnation> known = new HashMap<>();
 
     /** Another node has said its view, or 0 if it counts on nobody. */
     void said(NodeId by, Incarnation start, long word) {
-        words.put(by, new Word(start, word));
+        words.put(by, new Report(start, word));
     }
 
     /**
@@ -66,6 +66,6 @@ final class CountedNodes {
     }
 
     private boolean says(Map.Entry<NodeId, Incarnation> node, long word) {
-        return new Word(node.getValue(), word).equals(words.get(node.getKey()));
+        return new Report(node.getValue(), word).equals(words.get(node.getKey()));
     }
 }

@@ -2,7 +2,7 @@ package io.carillon.cluster.lease;
 
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.link.Pulse;
+import io.carillon.cluster.link.peer.HeartbeatPayload;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this node may act on what it knows: no other one has given it up since. With each
+ * Tells whether this node may act on what it knows: no other one has given it up since. With each
  * heartbeat a node says whom it counts on. Each of these agrees if it counts on the same nodes, and
  * if the asking one has applied all that it has said; it stands by that for a term, and passes the
  * asking one by only after that. A node holds the lease while all that it counts on have agreed
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>One that has ended is taken up again only by {@link #resume}. A process that stood still finds
  * it ended by the clock. On the loop where not said otherwise.
  */
-public final class Lease implements Pulse, Executor {
+public final class Lease implements HeartbeatPayload, Executor {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.lease");
     private static final long TICK_MILLIS = 250;
     private static final long ENDED = Long.MIN_VALUE;
@@ -35,9 +35,9 @@ public final class Lease implements Pulse, Executor {
     private final Loop loop;
     private final LongSupplier monotonicMillis;
     private final LeaseTerms terms;
-    private final Standing standing;
+    private final PeerStatus standing;
     private final Promises promises;
-    private final Discord discord = new Discord();
+    private final ViewConflicts discord = new ViewConflicts();
     private final CountedNodes counted = new CountedNodes();
 
     /** When what they agreed to was asked, of those that agreed to the view. */
@@ -67,7 +67,7 @@ public final class Lease implements Pulse, Executor {
             Loop loop,
             LongSupplier monotonicMillis,
             LeaseTerms terms,
-            Standing standing) {
+            PeerStatus standing) {
         loop.assertInside();
         this.self = self;
         this.loop = loop;
@@ -88,7 +88,7 @@ public final class Lease implements Pulse, Executor {
 
     /**
      * True if this node counts on that start of the other one, and nobody that it counts on has
-     * said for {@link LeaseTerms#answerMillis} that he counts on others. Also while the lease is
+     * said for {@link LeaseTerms#answerMillis} that it counts on others. Also while the lease is
      * not held: so it is just after a network has healed.
      */
     public boolean countsOn(NodeId node, Incarnation incarnation) {

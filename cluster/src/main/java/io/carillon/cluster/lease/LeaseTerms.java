@@ -1,7 +1,7 @@
 package io.carillon.cluster.lease;
 
 /**
- * How long nodes rely on each other.
+ * The durations for which nodes rely on each other.
  *
  * @param millis how long a node stands by what it has agreed to, by its own clock
  * @param answerMillis for how much of that the other one may answer subscribers

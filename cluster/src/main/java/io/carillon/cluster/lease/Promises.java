@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What this node has agreed to, with whom and until when: who it was promised to may rely on it for
- * as long. Bounded by the pairs of a node and a view that come up within one term. Times in
- * milliseconds of one clock; for one thread.
+ * The views that this node has agreed to, by peer and with their ends: who it was promised to may
+ * rely on it for as long. Bounded by the pairs of a node and a view that come up within one term.
+ * Times in milliseconds of one clock; for one thread.
  */
 final class Promises {
     private record Promise(NodeId to, Incarnation start, View view) {}

@@ -1,24 +1,37 @@
 package io.carillon.cluster.link;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.frame.PartFrame;
+import io.carillon.cluster.link.message.Call;
+import io.carillon.cluster.link.message.CallFailed;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.link.message.Outgoing;
+import io.carillon.cluster.link.message.ReliableMessage;
+import io.carillon.cluster.link.outbound.Calls;
+import io.carillon.cluster.link.outbound.Outbox;
+import io.carillon.cluster.link.outbound.Sender;
+import io.carillon.cluster.link.peer.LinkContext;
+import io.carillon.cluster.link.peer.LinkCounters;
+import io.carillon.cluster.link.peer.LinkStats;
 import io.carillon.loop.AnyThread;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What this node sends to one peer: messages of all threads in one stream, those of one thread in
- * their order, also with its calls. Nothing leaves before {@link #flush}, or the next heartbeat:
- * who works in turns flushes at their end, so that what a turn sends goes as one frame. Bodies are
- * not copied and must not change; one body may go to many peers.
+ * Sends to one peer: messages of all threads in one stream, those of one thread in their order,
+ * also with its calls. Nothing leaves before {@link #flush}, or the next heartbeat: who works in
+ * turns flushes at their end, so that what a turn sends goes as one frame. Bodies are not copied
+ * and must not change; one body may go to many peers.
  */
 @AnyThread
 public final class PeerLink {
     private final Sender sender;
-    private final Context context;
+    private final LinkContext context;
     private final Outbox outbox;
     private final Calls calls;
     private final LinkCounters counters;
 
-    PeerLink(Sender sender, Context context, Outbox outbox, Calls calls, LinkCounters counters) {
+    PeerLink(
+            Sender sender, LinkContext context, Outbox outbox, Calls calls, LinkCounters counters) {
         this.sender = sender;
         this.context = context;
         this.outbox = outbox;
@@ -37,10 +50,10 @@ public final class PeerLink {
 
     /**
      * Offers a message; false if it is not taken. A lossy one is dropped then, and counted. A
-     * {@link Delivery#KEPT} one is refused above {@link LinkSettings#keptBytesMax}, or when the
+     * {@link Delivery#KEPT} one is refused above {@code LinkSettings.keptBytesMax}, or when the
      * peer was given up; it is taken while the peer is down.
      *
-     * @throws IllegalArgumentException if the body is longer than {@link LinkSettings#bodyBytesMax}
+     * @throws IllegalArgumentException if the body is longer than {@code LinkSettings.bodyBytesMax}
      */
     public boolean offer(Delivery delivery, byte kind, byte[] body) {
         check(body);
@@ -74,7 +87,7 @@ public final class PeerLink {
      * loop. It fails with {@link CallFailed}: at once while the peer is down or when it goes down,
      * when too many calls are open, when time is over, or when the peer refuses.
      *
-     * @throws IllegalArgumentException if the body is longer than {@link LinkSettings#bodyBytesMax}
+     * @throws IllegalArgumentException if the body is longer than {@code LinkSettings.bodyBytesMax}
      */
     public CompletableFuture<byte[]> call(byte kind, byte[] body, long timeoutMillis) {
         check(body);

@@ -1,6 +1,25 @@
 package io.carillon.cluster.link;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.PeerConnection;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.inbound.InboundConnection;
+import io.carillon.cluster.link.inbound.PeerHandler;
+import io.carillon.cluster.link.inbound.Receiver;
+import io.carillon.cluster.link.inbound.Receivers;
+import io.carillon.cluster.link.outbound.Calls;
+import io.carillon.cluster.link.outbound.Outbox;
+import io.carillon.cluster.link.outbound.Sender;
+import io.carillon.cluster.link.peer.GuardedListener;
+import io.carillon.cluster.link.peer.Handshake;
+import io.carillon.cluster.link.peer.HeartbeatPayload;
+import io.carillon.cluster.link.peer.LinkContext;
+import io.carillon.cluster.link.peer.LinkCounters;
+import io.carillon.cluster.link.peer.LinkStats;
+import io.carillon.cluster.link.peer.PeerListener;
+import io.carillon.cluster.link.peer.RefusalLog;
 import io.carillon.loop.Loop;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
@@ -32,7 +51,7 @@ public final class PeerLinks {
 
     private record Link(Sender sender, PeerLink face) {}
 
-    private final Context context;
+    private final LinkContext context;
     private final PeerHandler handler;
     private final Receivers receivers = new Receivers();
     private final Map<NodeId, Link> links = new ConcurrentHashMap<>();
@@ -40,7 +59,7 @@ public final class PeerLinks {
     private final LinkCounters othersCounters = new LinkCounters();
 
     /** In the order of coming, so that a simulated run repeats. On the loop. */
-    private final Set<Accepted> accepted = new LinkedHashSet<>();
+    private final Set<InboundConnection> accepted = new LinkedHashSet<>();
 
     private boolean closed;
 
@@ -50,7 +69,7 @@ public final class PeerLinks {
      */
     public PeerLinks(
             Loop loop,
-            Wire.Dialer dialer,
+            PeerConnection.Dialer dialer,
             LinkIdentity self,
             LinkSettings settings,
             PeerHandler handler,
@@ -61,7 +80,7 @@ public final class PeerLinks {
 
     PeerLinks(
             Loop loop,
-            Wire.Dialer dialer,
+            PeerConnection.Dialer dialer,
             LinkIdentity self,
             Versions versions,
             LinkSettings settings,
@@ -70,18 +89,18 @@ public final class PeerLinks {
             RandomGenerator random) {
         this.handler = handler;
         this.context =
-                new Context(
+                new LinkContext(
                         loop,
                         dialer,
                         self,
                         versions,
                         settings,
-                        new CarefulListener(listener),
+                        new GuardedListener(listener),
                         random,
                         new Handshake(self, versions),
                         new RefusalLog(settings.beatMillis()),
                         new AtomicLong(),
-                        new AtomicReference<>(Pulse.NONE));
+                        new AtomicReference<>(HeartbeatPayload.NONE));
         loop.schedule(settings.beatMillis(), this::beat);
     }
 
@@ -115,9 +134,12 @@ public final class PeerLinks {
         }
     }
 
-    /** Tells whether the process that was at the address has ended; see {@link Wire.Dialer}. */
-    public void isDeserted(InetSocketAddress address, Consumer<Boolean> told) {
-        context.post(() -> context.dialer().isDeserted(address, told));
+    /**
+     * Tells whether the process that was at the address has ended; see {@link
+     * PeerConnection.Dialer}.
+     */
+    public void probeProcessEnded(InetSocketAddress address, Consumer<Boolean> told) {
+        context.post(() -> context.dialer().probeProcessEnded(address, told));
     }
 
     /** The link to a peer that this node connects to. */
@@ -145,7 +167,7 @@ public final class PeerLinks {
     }
 
     /** Says that with each heartbeat from now on. On the loop. */
-    public void beatWith(Pulse pulse) {
+    public void beatWith(HeartbeatPayload pulse) {
         context.loop().assertInside();
         context.pulseNow().set(pulse);
     }
@@ -158,18 +180,18 @@ public final class PeerLinks {
         }
     }
 
-    /** Takes a wire that somebody else has opened; returns who listens to it. On the loop. */
-    public Wire.Listener accept(Wire wire) {
+    /** Takes a connection that somebody else has opened; returns who listens to it. On the loop. */
+    public PeerConnection.Listener accept(PeerConnection connection) {
         context.loop().assertInside();
         if (closed || accepted.size() >= ACCEPTED_MAX || strangers() >= STRANGERS_MAX) {
-            wire.close(null);
-            return Wire.NOBODY;
+            connection.close(null);
+            return PeerConnection.NOBODY;
         }
-        Accepted next =
-                new Accepted(
+        InboundConnection next =
+                new InboundConnection(
                         context,
                         receivers,
-                        wire,
+                        connection,
                         hello ->
                                 new Receiver(
                                         context, handler, hello, countersOf(hello.from().node())),
@@ -188,13 +210,13 @@ public final class PeerLinks {
                 link.sender().giveUp();
             }
         }
-        for (Accepted each : List.copyOf(accepted)) {
+        for (InboundConnection each : List.copyOf(accepted)) {
             each.close("this node stops");
         }
     }
 
     private long strangers() {
-        return accepted.stream().filter(Accepted::isStranger).count();
+        return accepted.stream().filter(InboundConnection::isStranger).count();
     }
 
     private Link newLink(NodeId peer, InetSocketAddress address) {
@@ -222,7 +244,7 @@ public final class PeerLinks {
         for (Link each : links.values()) {
             each.sender().beat();
         }
-        for (Accepted each : List.copyOf(accepted)) {
+        for (InboundConnection each : List.copyOf(accepted)) {
             each.beat();
         }
         context.loop().schedule(context.settings().beatMillis(), this::beat);

@@ -153,7 +153,7 @@ public final class ClusterMember {
                     MemberConfig.of(
                             settings,
                             all -> members.isMajority(Admission.of(cards(all)).accepted().size()));
-            return Launch.member(config);
+            return HazelcastLauncher.member(config);
         } catch (UnknownHostException e) {
             throw new JoinFailed(
                     "cluster.bind "

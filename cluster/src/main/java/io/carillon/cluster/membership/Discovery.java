@@ -3,7 +3,7 @@ package io.carillon.cluster.membership;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a starting node finds the others. */
+/** The method by which a starting node finds the others. */
 public sealed interface Discovery {
 
     /**

@@ -11,8 +11,8 @@ import java.io.OutputStream;
 import java.io.StreamCorruptedException;
 
 /**
- * What nodes tell each other first on a connection between members. Its layout stays as it is in
- * all releases; they may only append to it, within its bounds.
+ * The first bytes that members exchange on a connection. Its layout stays as it is in all releases;
+ * they may only append to it, within its bounds.
  *
  * @param cluster the name of the cluster that the node belongs to
  * @param member where the node's member listens

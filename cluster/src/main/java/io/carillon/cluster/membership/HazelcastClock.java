@@ -4,8 +4,8 @@ import com.hazelcast.internal.util.Clock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What Hazelcast goes by in place of the machine's clock: nobody sets it. Else it would take a
- * member whose time of day is set by seconds for one that hangs.
+ * Hazelcast's clock, in place of the machine's: nobody sets it. Else it would take a member whose
+ * time of day is set by seconds for one that hangs.
  */
 public final class HazelcastClock extends Clock.ClockImpl {
     private final long startMillis = System.currentTimeMillis();

@@ -1,7 +1,7 @@
 package io.carillon.cluster.membership;
 
 /**
- * Where something listens: a host name or an address, and a port.
+ * An address to listen at or connect to: a host name or an address, and a port.
  *
  * @param host as configured; an IPv6 address without brackets
  * @param port 1 to 65,535

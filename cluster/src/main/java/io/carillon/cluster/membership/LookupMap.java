@@ -23,7 +23,7 @@ public final class LookupMap extends Shared {
     private final Members members;
     private final PartStores stores;
     private final Runnable lost;
-    private final GoneParts gone;
+    private final PartCleanup gone;
     private @Nullable CompletableFuture<Void> emptied;
     private boolean stopped;
 
@@ -39,7 +39,7 @@ public final class LookupMap extends Shared {
         this.members = members;
         this.stores = stores;
         this.lost = lost;
-        this.gone = new GoneParts(name, loop, clock, members, stores, goneMillis);
+        this.gone = new PartCleanup(name, loop, clock, members, stores, goneMillis);
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a node says about itself to those that it joins.
+ * The attributes that a node shows to those it joins.
  *
  * @param peer where its stream for the other nodes listens
  * @param shards the number of shards that its data is divided into

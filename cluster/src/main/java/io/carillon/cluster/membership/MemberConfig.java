@@ -123,7 +123,7 @@ final class MemberConfig {
         endpoint.setSocketInterceptorConfig(
                 new SocketInterceptorConfig()
                         .setEnabled(true)
-                        .setImplementation(new Doorkeeper(Greeting.of(settings))));
+                        .setImplementation(new JoinInterceptor(Greeting.of(settings))));
         if (any || settings.publicAddress() != null) {
             endpoint.setPublicAddress(settings.reachedAt().toString());
         }

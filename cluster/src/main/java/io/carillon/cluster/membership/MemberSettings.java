@@ -3,7 +3,7 @@ package io.carillon.cluster.membership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node joins its cluster.
+ * The settings by which a node joins its cluster.
  *
  * @param cluster the cluster's name; nodes of another one are refused
  * @param card what this node tells the others about itself

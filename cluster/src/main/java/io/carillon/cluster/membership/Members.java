@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who is in the cluster, as this node sees it, and whether those in reach are a majority.
+ * This node's list of the cluster's nodes, and whether those in reach are a majority.
  *
  * <p>It compares lists, not events: each list of members, however it came about, is compared with
  * what was known, and listeners hear of the difference. So nothing is missed when a list heals

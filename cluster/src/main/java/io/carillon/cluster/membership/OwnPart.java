@@ -4,8 +4,8 @@ import java.util.Iterator;
 import java.util.Map;
 
 /**
- * What this node has to say in a {@link SharedMap}: the truth, of which the map holds a copy. On
- * the map's loop.
+ * This node's entries in a {@link SharedMap}: the truth, of which the map holds a copy. On the
+ * map's loop.
  */
 public interface OwnPart {
 

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What is written to a part at once: the latest value, or the removal, of each key. */
+/**
+ * The changes that are written to a part at once: the latest value, or the removal, of each key.
+ */
 final class PartBatch {
     private final SharedMapSettings settings;
     private final Map<String, byte[]> put = new HashMap<>();

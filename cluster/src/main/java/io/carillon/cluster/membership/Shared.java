@@ -1,6 +1,6 @@
 package io.carillon.cluster.membership;
 
-/** What a member shares with the others as long as it is one. On the loop of the member. */
+/** Data that a member shares with the others while it is one. On the loop of the member. */
 abstract sealed class Shared permits SharedMap, LookupMap {
 
     /** The member has joined. */

@@ -25,7 +25,7 @@ public final class SharedMap extends Shared {
     private final Follower follower;
     private final SharedMapSettings settings;
     private final PartWriter writer;
-    private final GoneParts gone;
+    private final PartCleanup gone;
     private final Map<NodeId, PartReader> readers = new HashMap<>();
     private boolean stopped;
     private long overflowsBefore;
@@ -45,7 +45,7 @@ public final class SharedMap extends Shared {
         this.follower = follower;
         this.settings = settings;
         this.writer = new PartWriter(name, loop, own, stores.of(members.self()), settings);
-        this.gone = new GoneParts(name, loop, clock, members, stores, settings.goneMillis());
+        this.gone = new PartCleanup(name, loop, clock, members, stores, settings.goneMillis());
     }
 
     /** Tells an entry of this node's part that is new or has changed. Never refused. */

@@ -1,7 +1,7 @@
 package io.carillon.cluster.membership;
 
 /**
- * What a {@link SharedMap} has done since it was opened.
+ * The counters of a {@link SharedMap}, since it was opened.
  *
  * @param waiting changes of this node's part that wait to be written now
  * @param written entries and removals written

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * How a drain ended.
+ * The outcome of a drain.
  *
  * @param moved the shards that were handed over, in that order
  * @param left by number, the shards that this node still leads, each with the reason

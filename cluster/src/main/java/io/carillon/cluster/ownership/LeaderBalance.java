@@ -46,7 +46,8 @@ public final class LeaderBalance {
             long nowMillis, NodeId self, Collection<Ownership> shards, Set<NodeId> fit) {
         Map<NodeId, Integer> loads = loads(shards);
         if (!fit.contains(self)) { // in a hurry
-            return relieve(self, rested(shards, nowMillis, settings.pauseMillis()), loads, fit);
+            return nextTransferFrom(
+                    self, rested(shards, nowMillis, settings.pauseMillis()), loads, fit);
         }
         if (nowMillis < pausedUntilMillis) {
             return null;
@@ -85,7 +86,7 @@ public final class LeaderBalance {
     }
 
     /** Whoever is not fit gives away all it has, without a pause, each to who leads least. */
-    private static @Nullable Transfer relieve(
+    private static @Nullable Transfer nextTransferFrom(
             NodeId self, List<Ownership> movable, Map<NodeId, Integer> loads, Set<NodeId> fit) {
         for (Ownership each : movable) {
             NodeId to =

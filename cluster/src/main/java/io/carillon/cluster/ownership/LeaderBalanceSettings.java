@@ -1,7 +1,7 @@
 package io.carillon.cluster.ownership;
 
 /**
- * How eager the balance of leaderships is.
+ * The pace at which leaderships are balanced.
  *
  * @param settleMillis how long leaderships must have been uneven before the first one moves
  * @param pauseMillis between two transfers: what others know is that old at most

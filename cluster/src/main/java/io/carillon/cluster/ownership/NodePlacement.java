@@ -4,7 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
 
 /**
- * Where replicas may be: a node, its disk, and what it shares with others that may fail together.
+ * A place for replicas: a node, its disk, and what it shares with others that may fail together.
  *
  * @param zone the same for nodes that may fail together; empty if nothing is known
  */

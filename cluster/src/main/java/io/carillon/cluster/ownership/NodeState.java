@@ -1,7 +1,7 @@
 package io.carillon.cluster.ownership;
 
 /**
- * A node as the planner of seats sees it.
+ * A node as the planner of slots sees it.
  *
  * @param reachable whether it is a member now and could take a replica
  */

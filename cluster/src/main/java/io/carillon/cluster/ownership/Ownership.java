@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a shard: who leads it, and who holds it. Advice, never proof: whoever acts on it
- * is fenced by the epoch.
+ * The known state of a shard: who leads it, and who holds it. Advice, never proof: whoever acts on
+ * it is fenced by the epoch.
  *
  * @param epoch of the leader, with the generation of the voters
  * @param revision orders what is said within an epoch: {@link #NO_LEADER}, {@link #HEARSAY}, or

@@ -13,49 +13,49 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who holds which shard while a plan is worked out. Zones come before loads: no step seats replicas
- * of a shard closer together than they are. One thread.
+ * The replicas of all shards while a plan is worked out. Zones come before loads: no step slots
+ * replicas of a shard closer together than they are. One thread.
  */
 final class PlacementPlan {
     static final Comparator<NodePlacement> BY_VOTER = Comparator.comparing(NodePlacement::voter);
 
-    /** A replica that changes its seat. */
+    /** A replica that changes its slot. */
     record Move(int shard, NodePlacement from, NodePlacement to) {}
 
     /** Who may be given replicas, in the order of their names. */
     private final List<NodePlacement> takers;
 
-    private final List<Set<NodePlacement>> seats = new ArrayList<>();
+    private final List<Set<NodePlacement>> slots = new ArrayList<>();
     private final Map<NodePlacement, Integer> loads = new HashMap<>();
     private final Map<NodePlacement, Rendezvous> wishes = new HashMap<>();
 
     PlacementPlan(int shards, Collection<NodePlacement> takers) {
         this.takers = takers.stream().sorted(BY_VOTER).toList();
         for (int i = 0; i < shards; i++) {
-            seats.add(new TreeSet<>(BY_VOTER));
+            slots.add(new TreeSet<>(BY_VOTER));
         }
     }
 
     List<Voter> voters(int shard) {
-        return seats.get(shard).stream().map(NodePlacement::voter).toList();
+        return slots.get(shard).stream().map(NodePlacement::voter).toList();
     }
 
     int size(int shard) {
-        return seats.get(shard).size();
+        return slots.get(shard).size();
     }
 
     int load(NodePlacement placement) {
         return loads.getOrDefault(placement, 0);
     }
 
-    void seat(int shard, NodePlacement placement) {
-        if (seats.get(shard).add(placement)) {
+    void assign(int shard, NodePlacement placement) {
+        if (slots.get(shard).add(placement)) {
             loads.merge(placement, 1, Integer::sum);
         }
     }
 
     void unseat(int shard, NodePlacement placement) {
-        if (seats.get(shard).remove(placement)) {
+        if (slots.get(shard).remove(placement)) {
             loads.merge(placement, -1, Integer::sum);
         }
     }
@@ -72,7 +72,7 @@ final class PlacementPlan {
 
     private @Nullable NodePlacement choose(int shard, Comparator<NodePlacement> then) {
         return takers.stream()
-                .filter(placement -> !seats.get(shard).contains(placement))
+                .filter(placement -> !slots.get(shard).contains(placement))
                 .min(
                         Comparator.<NodePlacement>comparingInt(
                                         placement -> inZone(shard, placement))
@@ -83,7 +83,7 @@ final class PlacementPlan {
 
     /** Who is least missed, of those that may go: it shares its zone, and has most. */
     @Nullable NodePlacement mostDispensable(int shard, Comparator<NodePlacement> first) {
-        return seats.get(shard).stream()
+        return slots.get(shard).stream()
                 .max(
                         first.thenComparingInt(placement -> inZone(shard, placement))
                                 .thenComparingInt(this::load)
@@ -97,7 +97,7 @@ final class PlacementPlan {
      * @param movable the shards that may be changed
      */
     @Nullable Move spread(IntPredicate movable) {
-        for (int shard = 0; shard < seats.size(); shard++) {
+        for (int shard = 0; shard < slots.size(); shard++) {
             if (!movable.test(shard)) {
                 continue;
             }
@@ -129,18 +129,18 @@ final class PlacementPlan {
 
     private Move move(int shard, NodePlacement from, NodePlacement to) {
         unseat(shard, from);
-        seat(shard, to);
+        assign(shard, to);
         return new Move(shard, from, to);
     }
 
     /** What the one can give to the other: of all shards, the one that it wants most. */
     private @Nullable Integer shardFor(NodePlacement from, NodePlacement to, IntPredicate movable) {
         Integer best = null;
-        for (int shard = 0; shard < seats.size(); shard++) {
-            Set<NodePlacement> seated = seats.get(shard);
+        for (int shard = 0; shard < slots.size(); shard++) {
+            Set<NodePlacement> assigned = slots.get(shard);
             boolean moves =
-                    seated.contains(from)
-                            && !seated.contains(to)
+                    assigned.contains(from)
+                            && !assigned.contains(to)
                             && movable.test(shard)
                             && staysSpread(shard, from, to);
             if (moves && (best == null || score(shard, to) > score(best, to))) {
@@ -157,7 +157,7 @@ final class PlacementPlan {
     /** Replicas of the shard in the home's zone. */
     private int inZone(int shard, NodePlacement placement) {
         int count = 0;
-        for (NodePlacement each : seats.get(shard)) {
+        for (NodePlacement each : slots.get(shard)) {
             count += each.zone().equals(placement.zone()) ? 1 : 0;
         }
         return count;

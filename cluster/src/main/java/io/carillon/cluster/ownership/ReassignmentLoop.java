@@ -37,7 +37,7 @@ public final class ReassignmentLoop {
     private static final long MOVE_MILLIS_MAX = 60_000;
 
     private final NodeId self;
-    private final Supplier<ReassignmentPlanner> reseat;
+    private final Supplier<ReassignmentPlanner> reassign;
     private final int shards;
     private final Leaders leaders;
     private final Supplier<Set<NodeState>> homes;
@@ -54,14 +54,14 @@ public final class ReassignmentLoop {
     /**
      * Rounds that are to be started.
      *
-     * @param reseat plans by the settings of the moment
+     * @param reassign plans by the settings of the moment
      * @param shards how many there are; nothing is planned before something is known of each
      * @param homes where replicas are or may be, asked for on the loop each time; empty while this
      *     node is not to judge
      */
     public ReassignmentLoop(
             NodeId self,
-            Supplier<ReassignmentPlanner> reseat,
+            Supplier<ReassignmentPlanner> reassign,
             int shards,
             Leaders leaders,
             Supplier<Set<NodeState>> homes,
@@ -69,7 +69,7 @@ public final class ReassignmentLoop {
             Loop loop,
             InstantSource clock) {
         this.self = self;
-        this.reseat = reseat;
+        this.reassign = reassign;
         this.shards = shards;
         this.leaders = leaders;
         this.homes = homes;
@@ -104,7 +104,7 @@ public final class ReassignmentLoop {
         List<Ownership> all = leaders.all();
         boolean settled = now - seenSinceMillis >= SETTLE_MILLIS;
         if (settled && !present.isEmpty() && all.size() == shards) {
-            carryOut(reseat.get().plan(all, present, underWay(all, present)), now);
+            carryOut(reassign.get().plan(all, present, underWay(all, present)), now);
         }
     }
 

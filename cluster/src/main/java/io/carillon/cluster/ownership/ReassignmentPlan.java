@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * What to do next about the voters of all shards.
+ * The next steps for the voters of all shards.
  *
  * @param begin the moves to begin now
  * @param later shards that need other voters and wait for their turn

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which shards get which other voters, few at a time: first where a voter is gone for good,
  * leaves, or is missing; then, with nothing left to repair, for zones and for even loads. A node
- * that is merely away keeps its seats: only people and replaced disks take them.
+ * that is merely away keeps its slots: only people and replaced disks take them.
  *
  * <p>Without state: what runs is said by the caller, and what was half done when a node died is
  * planned again. Whoever carries a plan out is fenced by the generation, so that two planners with
@@ -81,7 +81,7 @@ public final class ReassignmentPlanner {
         }
 
         ReassignmentPlan plan() {
-            seat();
+            assignReplicas();
             List<Integer> repairs = repairs();
             repairs.forEach(this::repair);
             int later = Math.max(0, repairs.size() - begin.size() - blocked.size());
@@ -92,7 +92,7 @@ public final class ReassignmentPlanner {
         }
 
         /** As it will be when what runs has ended, without those who don't stay. */
-        private void seat() {
+        private void assignReplicas() {
             for (NodeState each : homes.values()) {
                 if (each.intent() == NodeState.Intent.STAYS) {
                     staying.add(each.placement().node());
@@ -105,7 +105,7 @@ public final class ReassignmentPlanner {
                         staying.add(voter.node());
                     }
                     if (stays(voter)) {
-                        placementPlan.seat(i, placement(voter));
+                        placementPlan.assign(i, placement(voter));
                     }
                 }
             }
@@ -145,7 +145,7 @@ public final class ReassignmentPlanner {
                     blocked.put(shard.shard(), "it waits for a node that is away");
                     return;
                 }
-                placementPlan.seat(index, placement);
+                placementPlan.assign(index, placement);
             }
             begin(index, "voters are missing, leave or are gone");
         }
@@ -197,7 +197,7 @@ public final class ReassignmentPlanner {
             }
         }
 
-        /** Whether the voter is to keep its seat: not with another disk in its node. */
+        /** Whether the voter is to keep its slot: not with another disk in its node. */
         private boolean stays(Voter voter) {
             NodeState state = homes.get(voter.node());
             return state == null

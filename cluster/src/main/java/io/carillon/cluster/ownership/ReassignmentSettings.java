@@ -1,7 +1,7 @@
 package io.carillon.cluster.ownership;
 
 /**
- * How shards get new voters.
+ * The limits on giving shards new voters.
  *
  * @param replicas voters of each shard, where there are as many nodes
  * @param movesMax shards that change at a time

@@ -4,8 +4,9 @@ import io.carillon.cluster.NodeId;
 import java.nio.charset.StandardCharsets;
 
 /**
- * How much a node wants a shard: a hash of both, so that each shard ranks the nodes in an order of
- * its own, which a node more or less does not change. Fixed for ever: all releases must rank alike.
+ * Ranks nodes for a shard by rendezvous hashing: a hash of both, so that each shard ranks the nodes
+ * in an order of its own, which a node more or less does not change. Fixed for ever: all releases
+ * must rank alike.
  */
 final class Rendezvous {
     private static final long FNV_BASIS = 0xcbf29ce484222325L;

@@ -42,7 +42,7 @@ public record ShardMap(List<List<Voter>> voters) {
                 if (placement == null) {
                     throw new IllegalStateException("fewer homes than voters: " + homes);
                 }
-                plan.seat(shard, placement);
+                plan.assign(shard, placement);
             }
         }
         // Each step that isn't neutral brings two loads nearer, so this many are never needed.

@@ -52,8 +52,8 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     private final TimedSync disk;
     private final @Nullable ThreadLoop ownCommitter;
     private final Epoch epoch;
-    private final Map<ShardId, Lane<R>> lanes = new ConcurrentHashMap<>();
-    private final List<LoopLanes<R>> loops = new CopyOnWriteArrayList<>();
+    private final Map<ShardId, ShardLog<R>> shardLogs = new ConcurrentHashMap<>();
+    private final List<LoopShardLogs<R>> loops = new CopyOnWriteArrayList<>();
 
     private final AtomicBoolean commitRequested = new AtomicBoolean();
     private final AtomicLong uncommittedBytes = new AtomicLong();
@@ -92,7 +92,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /** A log that syncs on the given loop, so that a test decides when. */
-    public static <R> LocalLog<R> on(Loop committer, Store store, LocalLogSettings settings) {
+    public static <R> LocalLog<R> create(Loop committer, Store store, LocalLogSettings settings) {
         return new LocalLog<>(store, settings, committer, null);
     }
 
@@ -109,14 +109,14 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     @Override
     public void open(ShardId shard, Loop loop, ShardMachine<R> machine) {
         loop.assertInside();
-        Lane<R> lane = new Lane<>(shard, loop, machine, store, this);
-        if (lanes.putIfAbsent(shard, lane) != null) {
+        ShardLog<R> shardLog = new ShardLog<>(shard, loop, machine, store, this);
+        if (shardLogs.putIfAbsent(shard, shardLog) != null) {
             throw new IllegalStateException(shard + " is open already");
         }
-        lanesOf(loop).add(lane);
+        lanesOf(loop).add(shardLog);
         String failed = disk.failure();
         if (failed != null) {
-            lane.stop(failed);
+            shardLog.stop(failed);
             return;
         }
         machine.lead(epoch);
@@ -124,7 +124,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
 
     @Override
     public void append(ShardId shard, Epoch fence, R record) throws AppendRefused {
-        Lane<R> lane = lane(shard);
+        ShardLog<R> shardLog = shardLog(shard);
         String failed = disk.failure();
         if (failed != null) {
             throw new AppendRefused(AppendRefused.Reason.STORE_FAILED, failed);
@@ -132,7 +132,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         if (draining) {
             throw new AppendRefused(AppendRefused.Reason.NOT_LEADER, "the node is stopping");
         }
-        if (!lane.leading() || !fence.equals(epoch)) {
+        if (!shardLog.leading() || !fence.equals(epoch)) {
             throw new AppendRefused(
                     AppendRefused.Reason.NOT_LEADER, "no longer leading " + shard + " in " + fence);
         }
@@ -141,12 +141,12 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
                     AppendRefused.Reason.BUSY,
                     uncommittedBytes + " bytes wait for the disk; try again later");
         }
-        lane.append(record);
+        shardLog.append(record);
     }
 
     @Override
     public void flush(ShardId shard) {
-        lane(shard).write();
+        shardLog(shard).write();
     }
 
     @Override
@@ -180,7 +180,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
                         drained.complete(null); // closed before
                     }
                 };
-        for (LoopLanes<R> each : loops) {
+        for (LoopShardLogs<R> each : loops) {
             Runnable write =
                     () -> {
                         each.writeOpen();
@@ -195,8 +195,8 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /**
-     * Drains the log, at most ten seconds, and stops the committer. Of a log made by {@link #on} it
-     * only begins to drain. The shards' loops have to be running still.
+     * Drains the log, at most ten seconds, and stops the committer. Of a log made by {@link
+     * #create} it only begins to drain. The shards' loops have to be running still.
      */
     @Override
     public void close() {
@@ -219,7 +219,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         return settings.sync() instanceof SyncPolicy.Always;
     }
 
-    /** A lane has written a batch. On its loop. */
+    /** A shard log has written a batch. On its loop. */
     void wrote(Loop loop, long bytes) {
         uncommittedBytes.addAndGet(bytes);
         disk.wrote();
@@ -227,7 +227,8 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
             return;
         }
         if (isIdle(loop)) {
-            loop.atTurnEnd(() -> commitFrom(loop)); // once the loop's other lanes are written, too
+            loop.atTurnEnd(
+                    () -> commitFrom(loop)); // once the loop's other shard logs are written, too
         } else {
             committer.offer(this::commit);
         }
@@ -249,7 +250,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         return ownCommitter != null && loop.pending() == 0 && disk.isQuick();
     }
 
-    /** A lane has told its machine. On its loop. */
+    /** A shard log has told its machine. On its loop. */
     void committed(long records, long bytes) {
         uncommittedBytes.addAndGet(-bytes);
         committedRecords.add(records);
@@ -261,7 +262,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     private void failed(String reason) {
-        for (LoopLanes<R> each : loops) {
+        for (LoopShardLogs<R> each : loops) {
             each.loop().offer(() -> each.stop(reason));
         }
     }
@@ -287,7 +288,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         // First, so that what is written while the disk is busy asks again.
         commitRequested.set(false);
         List<Runnable> deliveries = new ArrayList<>(loops.size());
-        for (LoopLanes<R> each : loops) {
+        for (LoopShardLogs<R> each : loops) {
             Runnable delivery = each.deliveryOfWritten();
             if (delivery != null) {
                 deliveries.add(() -> deliver(each.loop(), delivery));
@@ -323,22 +324,22 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         }
     }
 
-    private Lane<R> lane(ShardId shard) {
-        Lane<R> lane = lanes.get(shard);
-        if (lane == null) {
+    private ShardLog<R> shardLog(ShardId shard) {
+        ShardLog<R> shardLog = shardLogs.get(shard);
+        if (shardLog == null) {
             throw new IllegalStateException(shard + " is not open");
         }
-        lane.loop().assertInside();
-        return lane;
+        shardLog.loop().assertInside();
+        return shardLog;
     }
 
-    private synchronized LoopLanes<R> lanesOf(Loop loop) {
-        for (LoopLanes<R> each : loops) {
+    private synchronized LoopShardLogs<R> lanesOf(Loop loop) {
+        for (LoopShardLogs<R> each : loops) {
             if (each.loop().equals(loop)) {
                 return each;
             }
         }
-        LoopLanes<R> added = new LoopLanes<>(loop);
+        LoopShardLogs<R> added = new LoopShardLogs<>(loop);
         loops.add(added);
         return added;
     }

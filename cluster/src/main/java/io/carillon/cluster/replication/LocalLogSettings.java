@@ -1,7 +1,7 @@
 package io.carillon.cluster.replication;
 
 /**
- * How a {@link LocalLog} commits and how much may wait for it.
+ * The sync policy and bounds of a {@link LocalLog}.
  *
  * @param congestedBytes from so many bytes appended and not committed, on the whole node, {@link
  *     ReplicatedLog#congested} is true

@@ -3,7 +3,7 @@ package io.carillon.cluster.replication;
 import io.carillon.timing.Durations;
 
 /**
- * What a log has done since it was opened.
+ * The counters of a log, since it was opened.
  *
  * @param syncs how long the disk was waited for, each time
  * @param committedRecords records told to be durable

@@ -5,7 +5,7 @@ import io.carillon.storage.Batch;
 import java.util.List;
 
 /**
- * What a shard does with its log. All calls are on the shard's loop.
+ * The state machine of a shard, as its log drives it. All calls are on the shard's loop.
  *
  * @param <R> the type of the records
  */

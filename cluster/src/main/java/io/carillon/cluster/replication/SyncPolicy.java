@@ -1,6 +1,6 @@
 package io.carillon.cluster.replication;
 
-/** When a node's log is brought to the disk, and so what "committed" promises. */
+/** The policy for syncing a node's log, which defines what "committed" promises. */
 public sealed interface SyncPolicy {
 
     /** Committed is on the disk: it outlives a power failure. */

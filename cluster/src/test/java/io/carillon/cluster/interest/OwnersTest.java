@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Owners whose speakers are gone, come back, or give way to others. */
+/** Owners whose announcers are gone, come back, or give way to others. */
 class OwnersTest extends ThreeNodes {
     @Test
     void whatANodeWantedStaysUntilItIsForgotten() {

@@ -21,7 +21,7 @@ abstract class ThreeNodes {
     final SimNode b = network.add("b", SETTINGS);
     final SimNode c = network.add("c", SETTINGS);
 
-    /** A change that the real speaker has not made, under a version that continues. */
+    /** A change that the real announcer has not made, under a version that continues. */
     byte[] forged() {
         Announcer announcer = a.announcers.get(a.owner);
         return MessageCodec.encode(
@@ -69,11 +69,12 @@ abstract class ThreeNodes {
         return level[0];
     }
 
-    static void assertAgree(SimNode speaker, InterestSource source, SimNode... listeners) {
+    static void assertAgree(SimNode announcingNode, InterestSource source, SimNode... listeners) {
         Map<String, Attributes> expected = new HashMap<>();
-        speaker.run(
+        announcingNode.run(
                 () ->
-                        speaker.announcers
+                        announcingNode
+                                .announcers
                                 .get(source)
                                 .table()
                                 .wants(Range.ALL)

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** A node of {@link LeaseTest}: counts on whom it is told to, and has a clock of its own. */
-final class LeaseNode implements Standing {
+final class LeaseNode implements PeerStatus {
     static final LeaseTerms TERMS = new LeaseTerms(5_000, 3_000, 250);
 
     final NodeId id;

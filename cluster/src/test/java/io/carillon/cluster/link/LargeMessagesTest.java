@@ -7,6 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.cluster.link.frame.Frame;
+import io.carillon.cluster.link.frame.FrameDamaged;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.PartFrame;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.message.MessagesFrame;
+import io.carillon.cluster.link.message.ReliableMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,6 +3,9 @@ package io.carillon.cluster.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.cluster.link.inbound.Batch;
+import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.link.peer.LinkStats;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

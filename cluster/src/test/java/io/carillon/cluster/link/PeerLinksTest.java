@@ -8,6 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.inbound.Batch;
+import io.carillon.cluster.link.message.CallFailed;
+import io.carillon.cluster.link.message.Delivery;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.carillon.cluster.link;
 
+import io.carillon.cluster.link.frame.Frame;
+import io.carillon.cluster.link.frame.PeerConnection;
 import io.carillon.loop.ManualClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,10 +59,11 @@ final class SimNet {
         all.add(node);
     }
 
-    Wire.Dialer dialer(SimNode from) {
-        return new Wire.Dialer() {
+    PeerConnection.Dialer dialer(SimNode from) {
+        return new PeerConnection.Dialer() {
             @Override
-            public Wire dial(InetSocketAddress address, Wire.Listener listener) {
+            public PeerConnection dial(
+                    InetSocketAddress address, PeerConnection.Listener listener) {
                 Pipe pipe = new Pipe(from, address.getAddress().getAddress()[3], listener);
                 pipes.add(pipe);
                 dials++;
@@ -68,7 +71,7 @@ final class SimNet {
             }
 
             @Override
-            public void isDeserted(InetSocketAddress address, Consumer<Boolean> told) {
+            public void probeProcessEnded(InetSocketAddress address, Consumer<Boolean> told) {
                 throw new AssertionError("links don't ask that themselves");
             }
         };
@@ -112,7 +115,7 @@ final class SimNet {
         /** Nothing arrives, and nobody is told. */
         boolean hangs;
 
-        Pipe(SimNode from, int target, Wire.Listener listener) {
+        Pipe(SimNode from, int target, PeerConnection.Listener listener) {
             this.target = target;
             dialled = new End(from, this);
             accepted = new End(null, this);
@@ -152,10 +155,10 @@ final class SimNet {
     }
 
     /** One end of a connection. */
-    static final class End implements Wire {
+    static final class End implements PeerConnection {
         private final Pipe pipe;
         private @Nullable SimNode owner;
-        private Wire.@Nullable Listener listener;
+        private PeerConnection.@Nullable Listener listener;
         private @Nullable End other;
         private final ArrayDeque<byte[]> arriving = new ArrayDeque<>();
         private int arrivingBytes;
@@ -250,13 +253,13 @@ final class SimNet {
             tell(to -> to.received(ByteBuffer.wrap(frame)));
             if (other.toldNotReady && arrivingBytes < CAPACITY_BYTES) {
                 other.toldNotReady = false;
-                other.tell(Wire.Listener::ready);
+                other.tell(PeerConnection.Listener::ready);
             }
             return true;
         }
 
-        private void tell(java.util.function.Consumer<Wire.Listener> what) {
-            Wire.Listener to = listener;
+        private void tell(java.util.function.Consumer<PeerConnection.Listener> what) {
+            PeerConnection.Listener to = listener;
             if (to != null && owner != null && !owner.dead) {
                 owner.loop.execute(
                         () -> {

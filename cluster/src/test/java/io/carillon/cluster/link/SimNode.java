@@ -3,6 +3,15 @@ package io.carillon.cluster.link;
 import io.carillon.cluster.DiskId;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.inbound.Batch;
+import io.carillon.cluster.link.inbound.PeerHandler;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.link.message.ReliableMessage;
+import io.carillon.cluster.link.peer.PeerListener;
 import io.carillon.loop.ManualLoop;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -12,7 +21,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /** A node of a {@link SimNet}: remembers all that it is told. */
-final class SimNode implements PeerHandler, PeerListener {
+public final class SimNode implements PeerHandler, PeerListener {
     static final LinkSettings SETTINGS =
             new LinkSettings(20_000, 5_000, 10_000, 8_000, 8_000, 6_000, 10, 3_000, 50, 2_000);
 
@@ -75,12 +84,12 @@ final class SimNode implements PeerHandler, PeerListener {
         return new SimNode(net, number, identity(number, boot), Versions.OURS);
     }
 
-    static LinkIdentity identity(int number, long boot) {
+    public static LinkIdentity identity(int number, long boot) {
         return new LinkIdentity(
                 id(number), "test", 16, new Incarnation(new DiskId(0, number), boot, 31 * boot));
     }
 
-    static NodeId id(int number) {
+    public static NodeId id(int number) {
         return new NodeId("n" + number);
     }
 
@@ -170,11 +179,11 @@ final class SimNode implements PeerHandler, PeerListener {
         events.add("too large for " + peer + " " + body.length);
     }
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static String text(Message message) {
+    public static String text(Message message) {
         return StandardCharsets.UTF_8.decode(message.body().duplicate()).toString();
     }
 }

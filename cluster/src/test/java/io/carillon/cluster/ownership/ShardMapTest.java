@@ -131,7 +131,7 @@ class ShardMapTest {
         return counts.values().stream().sorted().toList();
     }
 
-    /** Seats voters one by one in the emptiest zone that has a free node. */
+    /** Slots voters one by one in the emptiest zone that has a free node. */
     private static List<Integer> mostEven(Map<String, List<NodePlacement>> byZone, int voters) {
         Map<String, Integer> counts = new HashMap<>();
         for (int i = 0; i < voters; i++) {

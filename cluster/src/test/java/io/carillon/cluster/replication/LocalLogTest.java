@@ -87,7 +87,8 @@ class LocalLogTest {
 
         RecordingMachine again = new RecordingMachine();
         ManualLoop loop = new ManualLoop("shard-0");
-        LocalLog<String> next = LocalLog.on(committer, store, settings(new SyncPolicy.Always()));
+        LocalLog<String> next =
+                LocalLog.create(committer, store, settings(new SyncPolicy.Always()));
         turn(loop, () -> next.open(S0, loop, again));
         assertTrue(again.epoch.compareTo(before) > 0);
         var e = refused(loop, () -> next.append(S0, before, "c"));
@@ -212,7 +213,7 @@ class LocalLogTest {
     @Test
     void tooMuchThatIsNotCommittedCongestsAndThenRefuses() {
         log =
-                LocalLog.on(
+                LocalLog.create(
                         committer,
                         store,
                         new LocalLogSettings(new SyncPolicy.Always(), 1_000, 2_000));
@@ -258,7 +259,7 @@ class LocalLogTest {
     }
 
     private void open(SyncPolicy policy) {
-        log = LocalLog.on(committer, store, settings(policy));
+        log = LocalLog.create(committer, store, settings(policy));
         turn(loop0, () -> log.open(S0, loop0, m0));
         turn(loop1, () -> log.open(S1, loop1, m1));
     }

@@ -19,7 +19,7 @@ import io.carillon.api.v1.PurgeQueueRequest;
 import io.carillon.api.v1.PurgeQueueResponse;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.shard.SessionAdmin;
-import io.carillon.topic.Directory;
+import io.carillon.topic.SubscriptionIndex;
 
 /**
  * Answers for the clients of this node: those that are connected to it, and those whose durable
@@ -29,7 +29,7 @@ public final class ClientAnswers {
     private final String node;
     private final ConnectionAdmin connections;
     private final ClientSearch search;
-    private final ClientPortraits portraits;
+    private final ClientDescriber portraits;
     private final Queues queues;
     private final LargestQueues largest;
 
@@ -39,12 +39,15 @@ public final class ClientAnswers {
      * @param node its name
      */
     public ClientAnswers(
-            String node, ConnectionAdmin connections, SessionAdmin sessions, Directory directory) {
+            String node,
+            ConnectionAdmin connections,
+            SessionAdmin sessions,
+            SubscriptionIndex directory) {
         this.node = node;
         this.connections = connections;
         LedShards led = new LedShards(sessions);
         this.search = new ClientSearch(node, connections, sessions, led, directory);
-        this.portraits = new ClientPortraits(node, connections, sessions);
+        this.portraits = new ClientDescriber(node, connections, sessions);
         this.queues = new Queues(sessions);
         this.largest = new LargestQueues(sessions);
     }

@@ -13,10 +13,10 @@ import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.ConnectionAdmin;
-import io.carillon.net.listen.ClientAddress;
+import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.shard.SessionAdmin;
 import io.carillon.shard.SessionAdmin.Brief;
-import io.carillon.topic.Directory;
+import io.carillon.topic.SubscriptionIndex;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,14 +34,14 @@ final class ClientSearch {
     private final ConnectionAdmin connections;
     private final SessionAdmin sessions;
     private final LedShards led;
-    private final Directory directory;
+    private final SubscriptionIndex directory;
 
     ClientSearch(
             String node,
             ConnectionAdmin connections,
             SessionAdmin sessions,
             LedShards led,
-            Directory directory) {
+            SubscriptionIndex directory) {
         this.node = node;
         this.connections = connections;
         this.sessions = sessions;

@@ -10,8 +10,8 @@ import io.carillon.api.v1.ListQueueResponse;
 import io.carillon.api.v1.PurgeQueueResponse;
 import io.carillon.api.v1.QueuedMessage;
 import io.carillon.record.Queued;
-import io.carillon.shard.QueuePage;
 import io.carillon.shard.SessionAdmin;
+import io.carillon.shard.api.QueuePage;
 
 /** Looks into the durable sessions that this node leads, empties, gives and ends them. Blocks. */
 final class Queues {

@@ -17,11 +17,11 @@ import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.ConnectionAdmin;
-import io.carillon.net.ConnectionState;
-import io.carillon.net.DisconnectHistory;
+import io.carillon.net.connection.ConnectionState;
+import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.SessionAdmin;
-import io.carillon.shard.SessionState;
+import io.carillon.shard.api.SessionState;
 import io.carillon.topic.FilterMatcher;
 import io.carillon.topic.Match;
 import io.carillon.topic.TopicTrie;
@@ -58,7 +58,7 @@ public final class Explainer {
      * @throws Refused if there can't be such a message, or a loop does not answer
      */
     public MessagePath follow(ExplainRequest request) throws Refused {
-        Asked asked = Asked.of(request);
+        ExplainedMessage asked = ExplainedMessage.of(request);
         Match match = trie.match(asked.topic());
         MessagePath.Builder path = MessagePath.newBuilder();
         routes.add(match, path);
@@ -68,7 +68,8 @@ public final class Explainer {
         return path.addAllSteps(steps.all()).build();
     }
 
-    private void publisher(Asked asked, Steps steps, MessagePath.Builder path) throws Refused {
+    private void publisher(ExplainedMessage asked, Steps steps, MessagePath.Builder path)
+            throws Refused {
         String id = asked.publisher();
         ConnectionState state =
                 id == null ? null : Await.answer(connections.state(id, asked.packet()));
@@ -100,7 +101,8 @@ public final class Explainer {
         recent(id, asked.topic(), state.decisions(), path);
     }
 
-    private void receiver(Asked asked, Match match, Steps steps, MessagePath.Builder path)
+    private void receiver(
+            ExplainedMessage asked, Match match, Steps steps, MessagePath.Builder path)
             throws Refused {
         String id = asked.clientId();
         ConnectionState connection = Await.answer(connections.state(id, asked.packet()));
@@ -131,7 +133,8 @@ public final class Explainer {
     }
 
     /** Null if the client has no durable session, or another node leads its shard. */
-    private @Nullable SessionState durable(Asked asked, MessagePath.Builder path) throws Refused {
+    private @Nullable SessionState durable(ExplainedMessage asked, MessagePath.Builder path)
+            throws Refused {
         try {
             SessionState session =
                     Await.answer(sessions.state(asked.clientId(), asked.packet().message()));
@@ -152,7 +155,7 @@ public final class Explainer {
         }
     }
 
-    private static void connection(Asked asked, ConnectionState state, Steps steps) {
+    private static void connection(ExplainedMessage asked, ConnectionState state, Steps steps) {
         String id = asked.clientId();
         steps.passes(
                 AUTHENTICATION,

@@ -6,19 +6,19 @@ import static io.carillon.admin.explain.Steps.Check.IN_FLIGHT;
 import static io.carillon.admin.explain.Steps.Check.QUEUE;
 
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.shard.SessionState;
+import io.carillon.shard.api.SessionState;
 
 /** The way of a message out of a session: through its queue and window to a client that reads. */
 final class QueueWalk {
     private static final String RAISE_QUEUE =
             "Let it read and acknowledge, or raise mqtt.queue.maxMessages or maxBytes";
 
-    private final Asked asked;
+    private final ExplainedMessage asked;
     private final SessionState session;
     private final Steps steps;
     private final String client;
 
-    QueueWalk(Asked asked, SessionState session, Steps steps) {
+    QueueWalk(ExplainedMessage asked, SessionState session, Steps steps) {
         this.asked = asked;
         this.session = session;
         this.steps = steps;

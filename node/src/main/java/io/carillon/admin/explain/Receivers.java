@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the trie's match of a topic has for one subscriber.
+ * The targets of one subscriber in the trie's match of a topic.
  *
  * @param own by subscriptions of its own, or null
  * @param turns in shared subscriptions

@@ -13,17 +13,20 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Where messages go from here.
+ * The destinations of messages from this node.
  *
  * @param node names the node where a transient subscriber, or its stand-in, has its connection
  */
-public record Routes(DeliveryLoops lanes, Function<Subscriber, String> node) {
+public record Routes(DeliveryLoops deliveryLoops, Function<Subscriber, String> node) {
 
     void add(Match match, MessagePath.Builder path) {
         Set<String> nodes = new TreeSet<>();
         Set<Integer> shards = new TreeSet<>();
-        for (LoopTargets lane : match.lanes()) {
-            add(anyOf(lane.targets()), nodes, shards); // all of a lane are in one place
+        for (LoopTargets deliveryLoop : match.deliveryLoops()) {
+            add(
+                    anyOf(deliveryLoop.targets()),
+                    nodes,
+                    shards); // all of a delivery loop are in one place
         }
         for (SharedGroup group : match.groups()) {
             group.forEach(target -> add(target.subscriber(), nodes, shards));
@@ -40,9 +43,9 @@ public record Routes(DeliveryLoops lanes, Function<Subscriber, String> node) {
     }
 
     private void add(Subscriber subscriber, Set<String> nodes, Set<Integer> shards) {
-        switch (lanes.kind(subscriber.lane())) {
+        switch (deliveryLoops.kind(subscriber.deliveryLoop())) {
             case EVENT_LOOP, PEER -> nodes.add(node.apply(subscriber));
-            case SHARD, FAR_SHARD -> shards.add(lanes.shardOf(subscriber.lane()));
+            case SHARD, FAR_SHARD -> shards.add(deliveryLoops.shardOf(subscriber.deliveryLoop()));
         }
     }
 }

@@ -8,7 +8,7 @@ import static io.carillon.admin.explain.Steps.Check.SHARED_GROUP;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.shard.SessionState;
+import io.carillon.shard.api.SessionState;
 import io.carillon.topic.FilterMatcher;
 import io.carillon.topic.Match;
 import io.carillon.topic.Target;
@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 
 /** The way of a message into the session of a client: what its subscriptions make of it. */
 final class SessionWalk {
-    private final Asked asked;
+    private final ExplainedMessage asked;
     private final SessionState session;
     private final Steps steps;
     private final String client;
 
-    SessionWalk(Asked asked, SessionState session, Steps steps) {
+    SessionWalk(ExplainedMessage asked, SessionState session, Steps steps) {
         this.asked = asked;
         this.session = session;
         this.steps = steps;

@@ -5,8 +5,8 @@ import io.carillon.api.MessageFeed;
 import io.carillon.api.v1.Message;
 import io.carillon.api.v1.SubscribeEvent;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.lane.LoopSubscriber;
-import io.carillon.shard.Publication;
+import io.carillon.net.loop.LoopSubscriber;
+import io.carillon.shard.api.Publication;
 import io.carillon.topic.Target;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,22 +21,22 @@ final class Feed implements LoopSubscriber, MessageFeed {
     private static final long BYTES_MAX = 16L << 20;
 
     private final String name;
-    private final int lane;
+    private final int deliveryLoop;
     private final Consumer<Feed> end;
     private final LinkedBlockingQueue<Publication> waiting =
             new LinkedBlockingQueue<>(MESSAGES_MAX);
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
 
-    Feed(String name, int lane, Consumer<Feed> end) {
+    Feed(String name, int deliveryLoop, Consumer<Feed> end) {
         this.name = name;
-        this.lane = lane;
+        this.deliveryLoop = deliveryLoop;
         this.end = end;
     }
 
     @Override
-    public int lane() {
-        return lane;
+    public int deliveryLoop() {
+        return deliveryLoop;
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
-import io.carillon.net.RouteBarrier;
+import io.carillon.net.connection.RouteBarrier;
 import io.carillon.topic.TopicTrie;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +27,7 @@ public final class Feeds {
     /**
      * Feeds of a node.
      *
-     * @param eventLoops the first lanes of the trie
+     * @param eventLoops the first delivery loops of the trie
      */
     public Feeds(TopicTrie trie, RouteBarrier routes, int eventLoops) {
         this.trie = trie;

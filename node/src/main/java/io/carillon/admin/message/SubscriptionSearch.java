@@ -11,8 +11,8 @@ import io.carillon.api.between.Subscriptions;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.topic.Directory;
 import io.carillon.topic.Subscriber;
+import io.carillon.topic.SubscriptionIndex;
 import java.util.Comparator;
 import java.util.function.BiConsumer;
 
@@ -38,10 +38,10 @@ final class SubscriptionSearch {
     }
 
     private final String node;
-    private final Directory directory;
+    private final SubscriptionIndex directory;
     private final LedShards led;
 
-    SubscriptionSearch(String node, Directory directory, LedShards led) {
+    SubscriptionSearch(String node, SubscriptionIndex directory, LedShards led) {
         this.node = node;
         this.directory = directory;
         this.led = led;

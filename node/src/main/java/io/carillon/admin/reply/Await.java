@@ -2,8 +2,8 @@ package io.carillon.admin.reply;
 
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
-import io.carillon.shard.LedElsewhere;
-import io.carillon.shard.ShardStopped;
+import io.carillon.shard.NotLeader;
+import io.carillon.shard.store.ShardStopped;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +41,7 @@ public final class Await {
 
     private static Refused refusal(ExecutionException failure) {
         return switch (failure.getCause()) {
-            case LedElsewhere elsewhere ->
+            case NotLeader elsewhere ->
                     new Refused(Code.FAILED_PRECONDITION, String.valueOf(elsewhere.getMessage()));
             case ShardStopped stopped ->
                     new Refused(Code.UNAVAILABLE, String.valueOf(stopped.getMessage()));

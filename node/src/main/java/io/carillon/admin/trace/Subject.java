@@ -17,7 +17,7 @@ import io.carillon.topic.FilterMatcher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is traced: all that is given has to fit. Any thread.
+ * The subject of a trace: all that is given has to fit. Any thread.
  *
  * @param filter as it is written; empty for all topics
  * @param payloadBytes how much of a payload is shown

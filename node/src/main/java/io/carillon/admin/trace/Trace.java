@@ -20,8 +20,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * What one trace has and nobody has read yet, at most {@value #EVENTS_MAX} events: what comes then
- * is counted only. Any thread.
+ * The unread events of one trace, at most {@value #EVENTS_MAX}: what comes then is counted only.
+ * Any thread.
  */
 final class Trace implements Watcher {
     private static final int EVENTS_MAX = 1_000;

@@ -8,7 +8,7 @@ import io.carillon.api.between.Traffic;
 import io.carillon.api.v1.NodeRates;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
-import io.carillon.net.lane.EventLoopDeliveries;
+import io.carillon.net.loop.EventLoopDeliveries;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -23,7 +23,7 @@ public final class TrafficMeter {
 
     private final String node;
     private final BrokerMetrics metrics;
-    private final EventLoopDeliveries lanes;
+    private final EventLoopDeliveries deliveryLoops;
     private final Watchers watchers;
     private final ScheduledExecutorService timer;
     private final OperatingSystemMXBean system =
@@ -32,12 +32,12 @@ public final class TrafficMeter {
     public TrafficMeter(
             String node,
             BrokerMetrics metrics,
-            EventLoopDeliveries lanes,
+            EventLoopDeliveries deliveryLoops,
             Watchers watchers,
             ScheduledExecutorService timer) {
         this.node = node;
         this.metrics = metrics;
-        this.lanes = lanes;
+        this.deliveryLoops = deliveryLoops;
         this.watchers = watchers;
         this.timer = timer;
     }
@@ -60,7 +60,7 @@ public final class TrafficMeter {
     public Traffic measure(MeasureTraffic question) throws Refused {
         int seconds = Math.clamp(question.getSeconds(), 1, SECONDS_MAX);
         TrafficSample sample = new TrafficSample();
-        CompletableFuture<Long> delay = lanes.delayNanos();
+        CompletableFuture<Long> delay = deliveryLoops.delayNanos();
         Reading begin = read();
         watchers.add(sample);
         Reading end;

@@ -2,7 +2,7 @@ package io.carillon.admin.trace;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Packet;
-import io.carillon.net.lane.EventLoopDeliveries;
+import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.session.DropRecord;
 import io.carillon.session.Watcher;
 import io.carillon.shard.Shards;
@@ -26,12 +26,12 @@ public final class Watchers {
         }
     }
 
-    private final EventLoopDeliveries lanes;
+    private final EventLoopDeliveries deliveryLoops;
     private final Shards shards;
     private final List<Watcher> all = new ArrayList<>();
 
-    public Watchers(EventLoopDeliveries lanes, Shards shards) {
-        this.lanes = lanes;
+    public Watchers(EventLoopDeliveries deliveryLoops, Shards shards) {
+        this.deliveryLoops = deliveryLoops;
         this.shards = shards;
     }
 
@@ -47,7 +47,7 @@ public final class Watchers {
 
     private void tell() {
         Watcher now = all.isEmpty() ? null : new Several(List.copyOf(all));
-        lanes.watch(now);
+        deliveryLoops.watch(now);
         shards.watch(now);
     }
 }

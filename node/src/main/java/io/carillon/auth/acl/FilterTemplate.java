@@ -131,7 +131,7 @@ final class FilterTemplate {
     /** Whether it matches, for that client, a topic that the other filter matches, too. */
     boolean meets(Subject subject, String otherFilter) {
         String filter = of(subject);
-        return filter != null && TopicSets.meet(filter, otherFilter);
+        return filter != null && TopicSets.overlap(filter, otherFilter);
     }
 
     /**
@@ -155,7 +155,7 @@ final class FilterTemplate {
         if (!allows) {
             return plain ? filter.toString() : withWholeWildcards(filter.toString());
         }
-        // Nobody gets at the broker's own topics by the name that he chooses.
+        // Nobody gets at the broker's own topics by choosing a name.
         boolean becameReserved = start.isEmpty() && filter.charAt(0) == '$';
         return plain && !becameReserved ? filter.toString() : null;
     }

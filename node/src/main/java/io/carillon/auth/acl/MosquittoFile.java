@@ -15,12 +15,12 @@ final class MosquittoFile {
     /** Also no-break ones, as web pages have them. */
     private static final String BLANKS = "[\\s\\h]+";
 
-    private final Faults faults;
+    private final AclProblems faults;
     private final List<Rule> rules = new ArrayList<>();
-    private Who who = Who.ANONYMOUS;
+    private ClientSelector who = ClientSelector.ANONYMOUS;
 
     private MosquittoFile(String file) {
-        this.faults = new Faults(file);
+        this.faults = new AclProblems(file);
     }
 
     /**
@@ -51,7 +51,7 @@ final class MosquittoFile {
                 if (rest.isEmpty()) {
                     faults.add(number, "whose rules follow? Write: user NAME");
                 } else {
-                    who = Who.user(rest);
+                    who = ClientSelector.user(rest);
                 }
             }
             case "topic", "pattern" -> rule(number, words[0], rest);
@@ -89,7 +89,14 @@ final class MosquittoFile {
         try {
             FilterTemplate filter =
                     pattern ? FilterTemplate.of(text, !deny) : FilterTemplate.plain(text);
-            rules.add(Rule.of(number, !deny, write, read, pattern ? Who.EVERYBODY : who, filter));
+            rules.add(
+                    Rule.of(
+                            number,
+                            !deny,
+                            write,
+                            read,
+                            pattern ? ClientSelector.EVERYBODY : who,
+                            filter));
         } catch (InvalidTopic e) {
             faults.add(number, String.valueOf(e.getMessage()));
         }

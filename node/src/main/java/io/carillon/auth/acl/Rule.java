@@ -3,7 +3,7 @@ package io.carillon.auth.acl;
 import io.carillon.mqtt.packet.QoS;
 
 /**
- * What some clients may or may not do with the topics of a filter.
+ * A rule that allows or denies some clients the topics of a filter.
  *
  * @param line where the filter stands in the file, from 1
  * @param allows false if it denies
@@ -17,7 +17,7 @@ record Rule(
         boolean allows,
         boolean publish,
         boolean subscribe,
-        Who who,
+        ClientSelector who,
         FilterTemplate filter,
         QoS maximumQos,
         boolean retain) {
@@ -28,7 +28,7 @@ record Rule(
             boolean allows,
             boolean publish,
             boolean subscribe,
-            Who who,
+            ClientSelector who,
             FilterTemplate filter) {
         return new Rule(line, allows, publish, subscribe, who, filter, QoS.EXACTLY_ONCE, true);
     }

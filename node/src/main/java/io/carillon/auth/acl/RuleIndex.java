@@ -32,7 +32,7 @@ final class RuleIndex {
         Map<String, List<Rule>> users = new HashMap<>();
         Map<String, List<Rule>> groups = new HashMap<>();
         for (Rule rule : rules) {
-            Who who = rule.who();
+            ClientSelector who = rule.who();
             if (!who.clients().isEmpty()) {
                 add(rule, who.clients(), clients);
             } else if (!who.users().isEmpty()) {

@@ -4,7 +4,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom rules are about.
+ * The client that rules are checked for.
  *
  * @param userName null for an anonymous client
  */

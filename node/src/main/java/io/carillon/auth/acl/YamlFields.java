@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The fields of a map, read as what they have to be; what they are not is a fault. */
-record YamlFields(Fields all, Faults faults) {
+record YamlFields(Fields all, AclProblems faults) {
 
     /** Adds a fault for each field that is none of these. */
     void allow(String... known) {

@@ -13,12 +13,12 @@ final class YamlFile {
     /** Rules times the clients, users or groups that they name. */
     private static final long SIZE_MAX = 1_000_000;
 
-    private final Faults faults;
+    private final AclProblems faults;
     private final Map<String, Set<String>> groups = new HashMap<>();
     private final List<Rule> rules = new ArrayList<>();
 
     private YamlFile(String file) {
-        this.faults = new Faults(file);
+        this.faults = new AclProblems(file);
     }
 
     /**

@@ -37,7 +37,7 @@ final class YamlParts {
      * @throws AclException if it is not YAML, or of a kind that is not wanted here
      */
     static Yaml read(String file, String text) throws AclException {
-        Faults faults = new Faults(file);
+        AclProblems faults = new AclProblems(file);
         LoadSettings settings =
                 LoadSettings.builder().setLabel(file).setCodePointLimit(text.length() + 1).build();
         try {

@@ -11,9 +11,9 @@ import java.util.List;
 final class YamlRule {
     private final Fields rule;
     private final YamlFields fields;
-    private final Faults faults;
+    private final AclProblems faults;
 
-    YamlRule(Fields rule, Faults faults) {
+    YamlRule(Fields rule, AclProblems faults) {
         this.rule = rule;
         this.fields = new YamlFields(rule, faults);
         this.faults = faults;
@@ -45,8 +45,8 @@ final class YamlRule {
         if (!publish && fields.has("retain")) {
             faults.add(rule.line(), "'retain' is about publishing; leave it out here");
         }
-        Who who =
-                new Who(
+        ClientSelector who =
+                new ClientSelector(
                         fields.names("user"),
                         fields.names("client"),
                         fields.names("group"),

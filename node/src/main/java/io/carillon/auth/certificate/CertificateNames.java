@@ -1,7 +1,7 @@
 package io.carillon.auth.certificate;
 
 import io.carillon.auth.Login;
-import io.carillon.config.CertificateName;
+import io.carillon.config.auth.CertificateName;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;

@@ -14,7 +14,7 @@ import io.carillon.auth.CredentialCheck;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
-import io.carillon.config.JwtConfig;
+import io.carillon.config.auth.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.nio.charset.StandardCharsets;

@@ -10,7 +10,7 @@ import io.carillon.auth.Claims;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
-import io.carillon.config.JwtConfig;
+import io.carillon.config.auth.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a token has to claim, and what that says about its client. Source: RFC 7519, 4.1. */
+/**
+ * Checks the claims of a token, and reads its client's identity from them. Source: RFC 7519, 4.1.
+ */
 @AnyThread
 final class TokenRules {
     private final JwtConfig config;

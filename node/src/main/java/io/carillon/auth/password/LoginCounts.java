@@ -5,7 +5,7 @@ import io.carillon.timing.Durations;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What became of log-ins with a password, by SCRAM too.
+ * Counts the outcomes of log-ins by password or SCRAM.
  *
  * @param accepted the password was right
  * @param remembered it was, and needed no hash

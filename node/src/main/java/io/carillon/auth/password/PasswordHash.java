@@ -2,7 +2,7 @@ package io.carillon.auth.password;
 
 import io.carillon.loop.AnyThread;
 
-/** What the file keeps of a password: enough to check it. Each kind bounds what a check costs. */
+/** The stored hash of a password: enough to check it. Each kind bounds what a check costs. */
 @AnyThread
 public sealed interface PasswordHash
         permits Argon2Hash, BcryptHash, Pbkdf2Hash, SaltedHash, ScramKeys {

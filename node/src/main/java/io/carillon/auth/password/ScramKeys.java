@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a server needs for SCRAM (RFC 5802, 3), as PostgreSQL writes it: {@code
+ * The server's keys for SCRAM (RFC 5802, 3), as PostgreSQL writes them: {@code
  * SCRAM-SHA-256$ITERATIONS:SALT$STOREDKEY:SERVERKEY}.
  *
  * @param digest {@code SHA-256} or {@code SHA-512}

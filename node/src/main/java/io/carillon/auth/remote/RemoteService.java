@@ -1,7 +1,7 @@
 package io.carillon.auth.remote;
 
 import io.carillon.auth.AuthException;
-import io.carillon.config.RemoteConfig;
+import io.carillon.config.auth.RemoteConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.pem.CertificateFile;
 import io.carillon.pem.PemException;

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What clients send. Source: RFC 5802, 7. */
+/** Parses the SCRAM messages of clients. Source: RFC 5802, 7. */
 final class ScramText {
     private static final String NONCE = "[\\x21-\\x2B\\x2D-\\x7E]{1,256}";
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the service says about a client.
+ * The service's answer about a client.
  *
  * @param userName another name than the client's own, or null
  */

@@ -14,7 +14,7 @@ import java.util.Map;
 import javax.naming.ldap.Rdn;
 import org.jspecify.annotations.Nullable;
 
-/** What the service is asked about a client: a JSON object. It holds the password. */
+/** The request to the service about a client: a JSON object. It holds the password. */
 record Question(String json) {
     private static final KeyedHash HASH = new KeyedHash();
 

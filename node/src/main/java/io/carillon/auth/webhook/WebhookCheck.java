@@ -8,7 +8,7 @@ import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
 import io.carillon.auth.remote.RemoteService;
-import io.carillon.config.WebhookConfig;
+import io.carillon.config.auth.WebhookConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.io.IOException;
@@ -33,7 +33,7 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
     private final FailedAttempts failures;
     private final RemoteService service;
     private final String[] header;
-    private final Turns turns;
+    private final CallLimiter turns;
     private final AnswerCache answers;
 
     /**
@@ -51,7 +51,7 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
                 config.headerFile().isPresent() ? header(config.headerFile().get()) : new String[0];
         this.service = new RemoteService(config.service());
         this.turns =
-                new Turns(
+                new CallLimiter(
                         config.callsMax(),
                         TimeUnit.MILLISECONDS.toNanos(config.service().timeoutMillis()),
                         System::nanoTime);

@@ -1,7 +1,7 @@
 package io.carillon.mqtt.codec;
 
 /**
- * How much one packet may hold. A packet above a limit is refused with the reason code that the
+ * The limits of one packet. A packet above a limit is refused with the reason code that the
  * standard has for it, before memory is spent on it.
  *
  * @param connectBytesMax whole packets until the connection is accepted

@@ -11,7 +11,7 @@ import static io.carillon.mqtt.packet.ReasonCode.UNSUPPORTED_PROTOCOL_VERSION;
 import io.carillon.mqtt.packet.ReasonCode;
 
 /**
- * What can be wrong with a packet by itself: one name per cause, so that logs and counters say
+ * The faults that a packet can have by itself: one name per cause, so that logs and counters say
  * which, behind the reason code that goes on the wire. A packet that cannot be parsed is malformed
  * (0x81); one that parses to what the protocol forbids is a protocol error (0x82) [MQTT-4.13.1-1].
  */

@@ -51,7 +51,7 @@ final class MessagePropertyReader {
         int start = from;
         for (int id = properties.next(); id != 0; id = properties.next()) {
             readValue(id);
-            if (PropertyId.in(PropertyId.FORWARDED, id)) {
+            if (PropertyId.isIn(PropertyId.FORWARDED, id)) {
                 forwardedBytes += body.position() - start;
             }
             start = body.position();
@@ -111,7 +111,7 @@ final class MessagePropertyReader {
         int at = from;
         while (at < from + length) {
             int bytes = bytes(in, at);
-            if (PropertyId.in(PropertyId.FORWARDED, in.getByte(at))) {
+            if (PropertyId.isIn(PropertyId.FORWARDED, in.getByte(at))) {
                 in.getBytes(at, kept, to, bytes);
                 to += bytes;
             }

@@ -82,7 +82,7 @@ final class PropertyId {
 
     private PropertyId() {}
 
-    static boolean in(long set, int id) {
+    static boolean isIn(long set, int id) {
         return id < Long.SIZE && ((set >>> id) & 1) != 0;
     }
 

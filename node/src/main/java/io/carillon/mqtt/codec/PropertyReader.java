@@ -53,7 +53,7 @@ final class PropertyReader {
             return 0;
         }
         id = body.variableByteInteger();
-        if (!PropertyId.in(allowed, id)) {
+        if (!PropertyId.isIn(allowed, id)) {
             throw malformed(Malformation.PROPERTY_NOT_ALLOWED);
         }
         long bit = 1L << id;

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each topic alias of one direction of a connection stands for; grows up to the maximum as
- * aliases are used, and bounded in bytes. Lives and dies with the connection [MQTT-3.3.2-7].
+ * The topic aliases of one direction of a connection; grows up to the maximum as aliases are used,
+ * and bounded in bytes. Lives and dies with the connection [MQTT-3.3.2-7].
  */
 final class TopicAliases {
     private static final int FIRST_SIZE = 8;

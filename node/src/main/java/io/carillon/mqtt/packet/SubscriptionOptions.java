@@ -1,7 +1,7 @@
 package io.carillon.mqtt.packet;
 
 /**
- * How a client wants the messages of one subscription. Source: MQTT 5.0, 3.8.3.1.
+ * The options of one subscription. Source: MQTT 5.0, 3.8.3.1.
  *
  * @param maximumQos the highest QoS at which messages are sent
  * @param noLocal true if the client's own messages stay away

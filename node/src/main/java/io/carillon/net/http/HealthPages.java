@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Whether the node lives and is ready, from memory.
+ * The pages for liveness and readiness, answered from memory.
  *
  * @param standing what stands still in this process so that only a restart helps; empty if it lives
  */

@@ -9,7 +9,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 
-/** What a request is answered. */
+/** The response to a request. */
 record HttpAnswer(int status, String contentType, String body) {
     static final int METHOD_NOT_ALLOWED = 405;
 

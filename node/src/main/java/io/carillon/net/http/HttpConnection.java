@@ -1,7 +1,7 @@
 package io.carillon.net.http;
 
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.listen.WaitingConnections;
+import io.carillon.net.listen.limit.WaitingConnections;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,8 +1,8 @@
 package io.carillon.net.http;
 
-import io.carillon.config.BindAddress;
+import io.carillon.config.schema.BindAddress;
 import io.carillon.metrics.Readiness;
-import io.carillon.net.listen.WaitingConnections;
+import io.carillon.net.listen.limit.WaitingConnections;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,5 +1,6 @@
 package io.carillon.net.listen;
 
+import io.carillon.net.listen.channel.ListenException;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

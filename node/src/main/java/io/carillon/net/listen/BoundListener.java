@@ -1,6 +1,6 @@
 package io.carillon.net.listen;
 
-import io.carillon.config.ListenerConfig;
+import io.carillon.config.listener.ListenerConfig;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.util.Locale;

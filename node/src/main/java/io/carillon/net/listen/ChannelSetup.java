@@ -1,7 +1,16 @@
 package io.carillon.net.listen;
 
-import io.carillon.config.ListenerConfig;
+import io.carillon.config.listener.ListenerConfig;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.net.listen.channel.ListenCounts;
+import io.carillon.net.listen.limit.Admission;
+import io.carillon.net.listen.limit.BusyRefusal;
+import io.carillon.net.listen.proxy.ProxyGate;
+import io.carillon.net.listen.tls.ClientHelloHandler;
+import io.carillon.net.listen.tls.DtlsGate;
+import io.carillon.net.listen.tls.TlsContext;
+import io.carillon.net.listen.tls.TlsOutcome;
+import io.carillon.net.listen.websocket.WebSocketGate;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
@@ -21,7 +30,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
     private static final int REQUEST_BODY_BYTES_MAX = 1 << 10;
 
     private final ListenerConfig listener;
-    private final @Nullable ProxyEntrance proxies;
+    private final @Nullable ProxyGate proxies;
     private final @Nullable TlsContext tls;
     private final Admission admission;
     private final ConnectionHandlers handlers;
@@ -29,7 +38,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
 
     ChannelSetup(
             ListenerConfig listener,
-            @Nullable ProxyEntrance proxies,
+            @Nullable ProxyGate proxies,
             @Nullable TlsContext tls,
             Admission admission,
             ConnectionHandlers handlers,

@@ -1,10 +1,10 @@
 package io.carillon.net.listen;
 
-import io.carillon.config.ListenerConfig;
+import io.carillon.config.listener.ListenerConfig;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 
-/** What sits on top of an accepted channel and speaks MQTT with it. */
+/** Makes the handler that speaks MQTT on an accepted channel. */
 @FunctionalInterface
 public interface ConnectionHandlers {
     /**

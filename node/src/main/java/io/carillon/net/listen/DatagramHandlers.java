@@ -1,9 +1,9 @@
 package io.carillon.net.listen;
 
-import io.carillon.config.ListenerConfig;
+import io.carillon.config.listener.ListenerConfig;
 import io.netty.channel.ChannelHandler;
 
-/** What stands at the socket of a listener whose clients send datagrams. */
+/** Makes the handler for the socket of a datagram listener. */
 @FunctionalInterface
 public interface DatagramHandlers {
     /**

@@ -1,8 +1,19 @@
 package io.carillon.net.listen;
 
-import io.carillon.config.ListenerConfig;
-import io.carillon.config.TlsConfig;
+import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.listener.TlsConfig;
 import io.carillon.loop.AnyThread;
+import io.carillon.net.listen.channel.ListenCounts;
+import io.carillon.net.listen.channel.ListenException;
+import io.carillon.net.listen.channel.ListenLimits;
+import io.carillon.net.listen.limit.AcceptGuard;
+import io.carillon.net.listen.limit.AddressRate;
+import io.carillon.net.listen.limit.Admission;
+import io.carillon.net.listen.proxy.ProxyGate;
+import io.carillon.net.listen.tls.DtlsContexts;
+import io.carillon.net.listen.tls.DtlsGate;
+import io.carillon.net.listen.tls.TlsContext;
+import io.carillon.net.listen.tls.TlsException;
 import io.carillon.watch.FileWatch;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -147,11 +158,11 @@ public final class Listeners implements AutoCloseable {
             contexts.add(tls);
             watches.add(FileWatch.start(tls.files(), loops.group(), LOOK_MILLIS, tls::reload));
         }
-        ProxyEntrance proxies =
+        ProxyGate proxies =
                 config.proxy()
                         .map(
                                 proxy ->
-                                        new ProxyEntrance(
+                                        new ProxyGate(
                                                 config.name(),
                                                 proxy,
                                                 limits.handshakeTimeoutMillis(),

@@ -10,7 +10,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.net.lane.Timeouts;
+import io.carillon.net.loop.Timeouts;
 import io.carillon.net.sn.codec.ReturnCode;
 import io.carillon.net.sn.codec.SnPacket;
 import io.carillon.net.sn.codec.SnTopic;
@@ -21,10 +21,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the broker has for a client, one after the other: a packet that wants an answer is sent
- * again until it comes, 6.13, and the next one waits. The broker gives no more QoS 1 and 2 messages
- * than a window. Of QoS 0 it gives no more while these take too many bytes, and to a client that
- * sleeps all: then the oldest go.
+ * Sends the broker's messages to a client, one after the other: a packet that wants an answer is
+ * sent again until it comes, 6.13, and the next one waits. The broker gives no more QoS 1 and 2
+ * messages than a window. Of QoS 0 it gives no more while these take too many bytes, and to a
+ * client that sleeps all: then the oldest go.
  */
 @OnEventLoop
 final class Deliveries extends Timeouts.Entry {

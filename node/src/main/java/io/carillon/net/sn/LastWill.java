@@ -26,7 +26,7 @@ record LastWill(Topic topic, QoS qos, boolean retain, byte[] message) {
     }
 
     /** As the broker wants it. */
-    Will after(long delaySeconds) {
+    Will withDelay(long delaySeconds) {
         return new Will(Message.of(topic, message), qos, retain, delaySeconds, -1);
     }
 

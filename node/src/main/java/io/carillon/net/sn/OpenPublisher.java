@@ -11,7 +11,7 @@ import io.carillon.mqtt.packet.Pingreq;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.net.lane.Timeouts;
+import io.carillon.net.loop.Timeouts;
 import io.netty.buffer.ByteBuf;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
@@ -87,7 +87,7 @@ final class OpenPublisher extends Timeouts.Entry implements Link.Owner {
     private void keepAlive() {
         int seconds = gateway.settings().keepAliveSecondsMax();
         if (seconds > 0 && link != null) {
-            gateway.lane().timeouts().set(this, TimeUnit.SECONDS.toNanos(seconds));
+            gateway.deliveryLoop().timeouts().set(this, TimeUnit.SECONDS.toNanos(seconds));
         }
     }
 
@@ -136,6 +136,6 @@ final class OpenPublisher extends Timeouts.Entry implements Link.Owner {
         connected = false;
         early.clear();
         pausing = true;
-        gateway.lane().timeouts().set(this, PAUSE_NANOS);
+        gateway.deliveryLoop().timeouts().set(this, PAUSE_NANOS);
     }
 }

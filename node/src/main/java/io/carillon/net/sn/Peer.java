@@ -1,12 +1,12 @@
 package io.carillon.net.sn;
 
-import io.carillon.net.listen.ClientAddress;
+import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.sn.codec.Forwarded;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a client is: an address, and behind a forwarder its wireless node.
+ * The address of a client: an address, and behind a forwarder its wireless node.
  *
  * @param address of the client, or of its forwarder
  */

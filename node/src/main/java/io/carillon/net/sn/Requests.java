@@ -28,8 +28,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client asks for: messages that it publishes, and subscriptions. What comes again while it
- * is under way, or after its answer was lost, is not done twice.
+ * Handles the requests of a client: messages that it publishes, and subscriptions. What comes again
+ * while it is under way, or after its answer was lost, is not done twice.
  */
 @OnEventLoop
 final class Requests {

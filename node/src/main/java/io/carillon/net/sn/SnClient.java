@@ -11,7 +11,7 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Unsuback;
-import io.carillon.net.lane.Timeouts;
+import io.carillon.net.loop.Timeouts;
 import io.carillon.net.sn.codec.ReturnCode;
 import io.carillon.net.sn.codec.SnPacket;
 import java.util.concurrent.TimeUnit;
@@ -283,7 +283,7 @@ final class SnClient extends Timeouts.Entry {
         } else if (state == State.AWAKE) {
             int answers = deliveries.answers();
             var _ =
-                    gateway.lane()
+                    gateway.deliveryLoop()
                             .loop()
                             .schedule(
                                     () -> sleepOn(answers),
@@ -458,11 +458,11 @@ final class SnClient extends Timeouts.Entry {
     }
 
     Timeouts timeouts() {
-        return gateway.lane().timeouts();
+        return gateway.deliveryLoop().timeouts();
     }
 
     long nanoTime() {
-        return gateway.lane().loop().ticker().nanoTime();
+        return gateway.deliveryLoop().loop().ticker().nanoTime();
     }
 
     /** Whether it wants its session to outlive its connection. */

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What the gateways of a node count. Any thread.
+ * The counters of a node's gateways. Any thread.
  *
  * @param received datagrams, whatever was in them
  * @param sent datagrams

@@ -2,10 +2,10 @@ package io.carillon.net.sn;
 
 import io.carillon.auth.BanCheck;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.lane.EventLoopDeliveries;
-import io.carillon.net.lane.EventLoopDelivery;
-import io.carillon.net.lane.NetCount;
-import io.carillon.net.lane.TurnWriter;
+import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.TurnWriter;
 import io.carillon.net.sn.codec.Forwarded;
 import io.carillon.net.sn.codec.MalformedDatagram;
 import io.carillon.net.sn.codec.ReturnCode;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stands at the socket of a listener: tells clients apart by where they are, and answers those that
- * have no connection. Nobody gets more bytes than he sent before he has connected, and an answer is
+ * have no connection. Nobody gets more bytes than it sent before it has connected, and an answer is
  * never answered: so nobody can be made to send to others, nor two gateways to each other.
  */
 @OnEventLoop
@@ -47,7 +47,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     private final String listener;
     private final SnSettings settings;
     private final SnCounts counts;
-    private final EventLoopDeliveries lanes;
+    private final EventLoopDeliveries deliveryLoops;
     private final ChannelHandler connections;
     private final BanCheck banCheck;
     private final Codec codec;
@@ -61,7 +61,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
 
     // Once the socket is there.
     private @Nullable Channel socket;
-    private @Nullable EventLoopDelivery lane;
+    private @Nullable EventLoopDelivery deliveryLoop;
     private @Nullable OpenPublisher publisher;
     private boolean flushing;
     private long quietUntilNanos;
@@ -76,14 +76,14 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
             String listener,
             SnSettings settings,
             SnCounts counts,
-            EventLoopDeliveries lanes,
+            EventLoopDeliveries deliveryLoops,
             ChannelHandler connections,
             BanCheck banCheck,
             InstantSource clock) {
         this.listener = listener;
         this.settings = settings;
         this.counts = counts;
-        this.lanes = lanes;
+        this.deliveryLoops = deliveryLoops;
         this.connections = connections;
         this.banCheck = banCheck;
         this.codec = new Codec(clock);
@@ -94,9 +94,9 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     @Override
     public void channelActive(ChannelHandlerContext context) {
         Channel opened = context.channel();
-        EventLoopDelivery own = lanes.of((EventLoop) context.executor());
+        EventLoopDelivery own = deliveryLoops.of((EventLoop) context.executor());
         socket = opened;
-        lane = own;
+        deliveryLoop = own;
         quietUntilNanos = own.loop().ticker().nanoTime();
         if (settings.publisherId() != null) {
             publisher =
@@ -115,7 +115,8 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         long seconds = TimeUnit.MILLISECONDS.toSeconds(settings.advertiseMillis());
         SnPacket packet = new SnPacket.Advertise(settings.gatewayId(), (int) seconds);
         var timer =
-                lane().loop()
+                deliveryLoop()
+                        .loop()
                         .scheduleAtFixedRate(
                                 () -> send(new Peer(everybody, null), packet),
                                 0,
@@ -130,7 +131,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     protected void channelRead0(ChannelHandlerContext context, DatagramPacket datagram) {
         counts.received().increment();
         InetSocketAddress sender = datagram.sender();
-        if (!rate.admits(sender.getAddress(), lane().loop().ticker().nanoTime())) {
+        if (!rate.admits(sender.getAddress(), deliveryLoop().loop().ticker().nanoTime())) {
             counts.overRate().increment();
             return;
         }
@@ -150,13 +151,13 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
             }
         } catch (RuntimeException e) {
             // We have a bug: it costs this packet and no other.
-            lane().counts().increment(NetCount.FAILURES);
+            deliveryLoop().counts().increment(NetCount.FAILURES);
             LOG.error("listener {}: a packet of {} could not be handled", listener, sender, e);
         }
     }
 
     private boolean mayLog() {
-        long now = lane().loop().ticker().nanoTime();
+        long now = deliveryLoop().loop().ticker().nanoTime();
         if (now - quietUntilNanos < 0) {
             return false;
         }
@@ -213,11 +214,11 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
             client.begin(will);
         } else {
             // Behind the news that the former connection has ended.
-            lane().post(() -> client.begin(will));
+            deliveryLoop().post(() -> client.begin(will));
         }
     }
 
-    /** Somebody without a connection: he is told so, by fewer bytes than his. */
+    /** A client without a connection is told so, by fewer bytes than it sent. */
     private void fromStranger(Peer peer, SnPacket packet) {
         switch (packet) {
             case SnPacket.Publish message when message.qos() == SnPacket.QOS_OPEN ->
@@ -310,7 +311,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         var _ = open.write(new DatagramPacket(bytes, peer.address()), open.voidPromise());
         if (!flushing) {
             flushing = true;
-            lane().flushLater(this);
+            deliveryLoop().flushLater(this);
         }
     }
 
@@ -373,8 +374,8 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         return codec;
     }
 
-    EventLoopDelivery lane() {
-        return Objects.requireNonNull(lane);
+    EventLoopDelivery deliveryLoop() {
+        return Objects.requireNonNull(deliveryLoop);
     }
 
     private Channel socket() {

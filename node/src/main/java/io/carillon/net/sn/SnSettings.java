@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What holds for all clients of a gateway.
+ * The settings for all clients of a gateway.
  *
  * @param gatewayId 1 to 255, as ADVERTISE and GWINFO tell it
  * @param messageBytesMax largest packet, in both directions

@@ -11,7 +11,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
-import io.carillon.net.listen.Continued;
+import io.carillon.net.listen.channel.ContinuedChannel;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +71,7 @@ final class Uplink implements Link.Owner {
                         client.clientId(),
                         cleanStart,
                         0,
-                        will == null ? null : will.after(willDelaySeconds),
+                        will == null ? null : will.withDelay(willDelaySeconds),
                         null,
                         null,
                         new ConnectProperties(
@@ -95,7 +95,7 @@ final class Uplink implements Link.Owner {
         close(former);
         former = link;
         Link next = gateway.newLink(client.peer(), this);
-        Continued.mark(next);
+        ContinuedChannel.mark(next);
         open(next, false, then);
     }
 

@@ -1,7 +1,7 @@
 package io.carillon.net.sn;
 
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.lane.Timeouts;
+import io.carillon.net.loop.Timeouts;
 import io.carillon.net.sn.codec.ReturnCode;
 import io.carillon.net.sn.codec.SnPacket;
 import java.util.Objects;
@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client says of its will: before it is let in it is asked for topic and message, 6.2, and
- * later it may change either, 6.4.
+ * Collects a client's will: before it is let in it is asked for topic and message, 6.2, and later
+ * it may change either, 6.4.
  */
 @OnEventLoop
 final class WillDialogue extends Timeouts.Entry {

@@ -8,7 +8,7 @@ import io.carillon.cluster.interest.Interest;
 import io.carillon.cluster.interest.InterestSettings;
 import io.carillon.cluster.interest.SharedPages;
 import io.carillon.cluster.lease.Lease;
-import io.carillon.cluster.link.Delivery;
+import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Follower;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.MembersListener;
@@ -18,22 +18,41 @@ import io.carillon.cluster.ownership.Leaders;
 import io.carillon.cluster.ownership.founding.BootstrapLoop;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
-import io.carillon.cluster.replication.raft.StandaloneState;
+import io.carillon.cluster.replication.raft.store.StandaloneState;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.loop.Loop;
+import io.carillon.node.cluster.leaders.LeadershipHandover;
+import io.carillon.node.cluster.leaders.Leaderships;
+import io.carillon.node.cluster.leaders.ShardOpener;
+import io.carillon.node.cluster.lease.LeaseProtocol;
+import io.carillon.node.cluster.lease.MissedMessages;
+import io.carillon.node.cluster.lease.PublishGate;
+import io.carillon.node.cluster.members.DepartedNodes;
+import io.carillon.node.cluster.members.LiveIncarnations;
+import io.carillon.node.cluster.members.OtherMembers;
+import io.carillon.node.cluster.messaging.AdminProtocol;
+import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.FullDiskProtocol;
+import io.carillon.node.cluster.messaging.LateBindings;
+import io.carillon.node.cluster.messaging.PeerConnector;
+import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.node.cluster.messaging.PeerMessageType;
+import io.carillon.node.cluster.messaging.RouteProtocol;
+import io.carillon.node.cluster.scaling.OperatorRequests;
+import io.carillon.node.cluster.scaling.Scaling;
 import io.carillon.peers.Starts;
 import io.carillon.peers.publish.DeduplicatingLoop;
 import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.publish.SharedDeduplication;
-import io.carillon.peers.retained.RetainedElsewhere;
+import io.carillon.peers.retained.RemoteRetained;
 import io.carillon.peers.route.Routes;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.RetainedSource;
-import io.carillon.shard.SessionOwner;
-import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
-import io.carillon.shard.Spaces;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.SessionOwner;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.topic.DeliveryLoops;
 import java.util.HashSet;
@@ -50,7 +69,7 @@ import org.slf4j.LoggerFactory;
  * All of a node of a cluster that lives on the cluster loop, wired by hand. It has no thread and
  * knows neither network nor time but what it is given. It is made in three steps, since parts need
  * each other: the constructor has the routes and what is said of leaders, {@link #serve} has what
- * clients' messages and sessions go through, and {@link #meet} lets other nodes in.
+ * clients' messages and sessions go through, and {@link #join} lets other nodes in.
  */
 public final class ClusterCore {
     /** The space of the store that is the cluster's own; the log has another. */
@@ -62,14 +81,14 @@ public final class ClusterCore {
     private final CoreHost host;
     private final LateBindings ends;
     private final Loop loop;
-    private final DeliveryLoops lanes;
+    private final DeliveryLoops deliveryLoops;
     private final Routes routes;
     private final LiveIncarnations incarnations = new LiveIncarnations();
     private final Starts starts = new Starts();
     private final SharedDeduplication sharedDeduplication = new SharedDeduplication();
     private final Leaderships leaderships;
     private final OtherNodes admin;
-    private final ClusterFigures figures;
+    private final ClusterMetrics figures;
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final CompletableFuture<String> expelled = new CompletableFuture<>();
 
@@ -81,18 +100,18 @@ public final class ClusterCore {
     private volatile @Nullable PublishGate publishGate;
 
     // From meet on.
-    private @Nullable RouteTalk talk;
-    private @Nullable LeaseTalk lease;
+    private @Nullable RouteProtocol protocol;
+    private @Nullable LeaseProtocol lease;
     private @Nullable DepartedNodes departed;
     private @Nullable ReadinessMonitor monitor;
     private volatile @Nullable Scaling scaling;
     private volatile @Nullable Members members;
-    private @Nullable HandOver handOver;
+    private @Nullable LeadershipHandover handOver;
 
     /**
      * Any thread; nothing else has been told to the links or the log.
      *
-     * @param eventLoops how many lanes these have
+     * @param eventLoops how many delivery loops these have
      */
     public ClusterCore(CoreSettings settings, CoreHost host, int eventLoops) {
         this.settings = settings;
@@ -100,13 +119,19 @@ public final class ClusterCore {
         this.ends = host.ends();
         this.loop = host.loop();
         int shards = settings.founding().shards();
-        this.lanes = new DeliveryLoops(eventLoops, shards);
-        this.routes = new Routes(settings.self(), lanes, loop, incarnations::has, this::callRoll);
+        this.deliveryLoops = new DeliveryLoops(eventLoops, shards);
+        this.routes =
+                new Routes(
+                        settings.self(),
+                        deliveryLoops,
+                        loop,
+                        incarnations::has,
+                        this::awaitReattach);
         incarnations.joined(settings.source());
-        this.figures = new ClusterFigures(host);
+        this.figures = new ClusterMetrics(host);
         this.leaderships = Leaderships.of(settings.self(), shards, loop, ends.sender());
-        this.admin = new AdminTalk(ends.sender(), ends.dispatcher(), this::counted);
-        ends.sender().over(host.links(), loop);
+        this.admin = new AdminProtocol(ends.sender(), ends.dispatcher(), this::counted);
+        ends.sender().attachLinks(host.links(), loop);
         ends.replicas().tell(loop, leaderships.announcer());
     }
 
@@ -116,11 +141,11 @@ public final class ClusterCore {
 
     /** Retained messages, wherever their shards are led. */
     public RetainedSource retained(Supplier<Shards> all) {
-        return new RetainedElsewhere(loop, all, ends.sender(), leaderships.book());
+        return new RemoteRetained(loop, all, ends.sender(), leaderships.leaderTable());
     }
 
-    /** The lanes, each of which lets an exactly-once message through once. Any thread. */
-    public List<DeliveryLoop> once(List<? extends DeliveryLoop> eventLoops) {
+    /** The delivery loops, each of which lets an exactly-once message through once. Any thread. */
+    public List<DeliveryLoop> deduplicating(List<? extends DeliveryLoop> eventLoops) {
         return eventLoops.stream()
                 .<DeliveryLoop>map(each -> new DeduplicatingLoop(each, sharedDeduplication))
                 .toList();
@@ -130,7 +155,7 @@ public final class ClusterCore {
      * Makes the ways of publications and sessions.
      *
      * @param publisher the router; asked for later
-     * @param eventLoops the first lanes of the trie
+     * @param eventLoops the first delivery loops of the trie
      */
     public PublishDispatcher serve(
             Shards all, List<? extends DeliveryLoop> eventLoops, Supplier<ShardRouter> publisher) {
@@ -139,9 +164,9 @@ public final class ClusterCore {
                 Traffic.of(
                         settings,
                         host,
-                        lanes,
+                        deliveryLoops,
                         routes,
-                        leaderships.book(),
+                        leaderships.leaderTable(),
                         all,
                         eventLoops,
                         publisher,
@@ -152,7 +177,7 @@ public final class ClusterCore {
     }
 
     /** The numbers of this node as one of several; any thread. */
-    public ClusterFigures figures() {
+    public ClusterMetrics figures() {
         return figures;
     }
 
@@ -170,12 +195,12 @@ public final class ClusterCore {
         return leaderships.leaders();
     }
 
-    /** What becomes of nodes; null before {@link #meet}. Any thread. */
+    /** What becomes of nodes; null before {@link #join}. Any thread. */
     @Nullable Scaling scaling() {
         return scaling;
     }
 
-    /** Who is there; null before {@link #meet}. Any thread. */
+    /** Who is there; null before {@link #join}. Any thread. */
     @Nullable Members members() {
         return members;
     }
@@ -212,23 +237,23 @@ public final class ClusterCore {
         return leaderships.said();
     }
 
-    /** Whom to ask what the operator wants; before {@link #meet}. */
+    /** Whom to ask what the operator wants; before {@link #join}. */
     public void requests(OperatorRequests operatorRequests) {
         requests = operatorRequests;
     }
 
     /** Meets the other nodes, and serves once a majority is there. */
-    public void meet(ClusterServices services) {
+    public void join(ClusterServices services) {
         loop.assertInside();
         PeerMessageDispatcher dispatcher = ends.dispatcher();
-        RouteTalk wants = RouteTalk.at(dispatcher, loop);
-        talk = wants;
-        figures.met(services.members(), wants);
-        leaderships.said().into(services.map());
-        leaderships.at(dispatcher);
+        RouteProtocol wants = RouteProtocol.register(dispatcher, loop);
+        protocol = wants;
+        figures.joined(services.members(), wants);
+        leaderships.said().shareThrough(services.map());
+        leaderships.register(dispatcher);
         leaderships.announcer().start();
-        LeaseTalk granted =
-                LeaseTalk.at(
+        LeaseProtocol granted =
+                LeaseProtocol.register(
                         dispatcher,
                         settings.self(),
                         host,
@@ -243,8 +268,8 @@ public final class ClusterCore {
                                 !others.isLeaving(peer.node())
                                         && granted.lease()
                                                 .countsOn(peer.node(), peer.incarnation()));
-        Reach reach =
-                new Reach(
+        PeerConnector reach =
+                new PeerConnector(
                         loop,
                         host.links(),
                         services.lookup(),
@@ -258,7 +283,7 @@ public final class ClusterCore {
         DepartedNodes parting =
                 new DepartedNodes(
                         this::gone,
-                        reach::isDeserted,
+                        reach::probeProcessEnded,
                         granted.lease()::outlast,
                         granted::ended,
                         incarnations);
@@ -274,7 +299,7 @@ public final class ClusterCore {
                     missed.met(from, start);
                 });
         BootstrapLoop rounds =
-                FoundingTalk.of(
+                BootstrapProtocol.of(
                         settings,
                         new StoredBootstrapRecord(host.store(), SPACE),
                         loop,
@@ -283,7 +308,7 @@ public final class ClusterCore {
                         hasStandaloneData());
         Scaling scales =
                 new Scaling(
-                        new Scaling.Surroundings(
+                        new Scaling.Dependencies(
                                 settings.placement(),
                                 services.members(),
                                 others,
@@ -295,13 +320,13 @@ public final class ClusterCore {
         scaling = scales;
         members = services.members();
         PublishGate held = Objects.requireNonNull(publishGate, "publisher comes first");
-        held.by(granted.lease());
-        traffic().deliveryGate().by(granted.lease());
+        held.setLease(granted.lease());
+        traffic().deliveryGate().setLease(granted.lease());
         ReadinessMonitor look =
                 new ReadinessMonitor(
                         loop,
                         services,
-                        leaderships.book(),
+                        leaderships.leaderTable(),
                         routes,
                         traffic().serving(),
                         granted.lease(),
@@ -312,7 +337,8 @@ public final class ClusterCore {
                         held::look,
                         settings.minorityGraceMillis(),
                         joined);
-        DiskTalk.start(loop, ends.sender(), dispatcher, leaderships.leaders(), traffic().shards());
+        FullDiskProtocol.start(
+                loop, ends.sender(), dispatcher, leaderships.leaders(), traffic().shards());
         dispatcher.open();
         List.of(others, reach, parting, end()).forEach(services.members()::listen);
         monitor = look;
@@ -366,17 +392,17 @@ public final class ClusterCore {
 
     private void founded(BootstrapRecord bootstrapRecord, OtherMembers others, Scaling scales) {
         begin(bootstrapRecord);
-        Openings openings =
-                new Openings(
+        ShardOpener openings =
+                new ShardOpener(
                         settings.placement().voter(),
                         host.log(),
                         traffic().shards(),
                         loop,
                         joined::completeExceptionally);
         openings.founded(bootstrapRecord);
-        ends.replicas().onSeat(openings::seated);
+        ends.replicas().onAssigned(openings::assigned);
         handOver =
-                new HandOver(
+                new LeadershipHandover(
                         settings.self(),
                         leaderships.leaders(),
                         others,
@@ -399,7 +425,7 @@ public final class ClusterCore {
 
     /** The pages of what this node wants have to be written again. */
     public void rewritePages() {
-        Interest sharing = talk == null ? null : talk.interest();
+        Interest sharing = protocol == null ? null : protocol.interest();
         if (sharing != null) {
             sharing.rewriteSharedPages();
         }
@@ -432,7 +458,7 @@ public final class ClusterCore {
      * @param clientsPerSecond how many clients go, from 1
      * @throws IllegalStateException if no other node could take over, or none was met yet
      */
-    public void relieve(int clientsPerSecond) {
+    public void drainClients(int clientsPerSecond) {
         loop.assertInside();
         ReadinessMonitor look = monitor;
         Scaling scales = scaling;
@@ -450,7 +476,7 @@ public final class ClusterCore {
         look.drain(clientsPerSecond, settings.shutdownDelayMillis());
     }
 
-    /** Undoes {@link #relieve}: the node gets its share again. */
+    /** Undoes {@link #drainClients}: the node gets its share again. */
     public void resume() {
         loop.assertInside();
         ReadinessMonitor look = monitor;
@@ -461,8 +487,8 @@ public final class ClusterCore {
         }
     }
 
-    /** True from {@link #relieve} to {@link #resume}. */
-    boolean isRelieved() {
+    /** True from {@link #drainClients} to {@link #resume}. */
+    boolean isDrained() {
         loop.assertInside();
         return monitor != null && monitor.isDrained();
     }
@@ -477,12 +503,12 @@ public final class ClusterCore {
     }
 
     /** Who has left may have clients as long as it may go on: it is waited for, too. */
-    private void callRoll(int shard, Runnable then) {
+    private void awaitReattach(int shard, Runnable then) {
         Set<NodeId> others = new HashSet<>(ends.sender().others());
         if (departed != null) {
             others.addAll(departed.open());
         }
-        traffic().sessions().callRoll(shard, others, then);
+        traffic().sessions().awaitReattach(shard, others, then);
     }
 
     /** What is wanted there counts until the node acts on nothing any more. */

@@ -1,8 +1,8 @@
 package io.carillon.node.cluster;
 
 import io.carillon.admin.Backups;
+import io.carillon.admin.ClusterAdmin;
 import io.carillon.admin.OtherNodes;
-import io.carillon.admin.Steering;
 import io.carillon.ban.Bans;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
@@ -21,24 +21,32 @@ import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.ClusterKeys;
-import io.carillon.config.NodeKeys;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.NodeKeys;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
-import io.carillon.net.RouteBarrier;
+import io.carillon.net.connection.RouteBarrier;
+import io.carillon.node.cluster.members.ClusterTime;
+import io.carillon.node.cluster.members.SharedBans;
+import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.HostResolver;
+import io.carillon.node.cluster.messaging.LateBindings;
+import io.carillon.node.cluster.messaging.LookupPages;
+import io.carillon.node.cluster.scaling.RemovedNodeCheck;
+import io.carillon.node.cluster.scaling.RequestReader;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
 import io.carillon.record.ShardRecord;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.RetainedSource;
-import io.carillon.shard.RouteAnnouncer;
-import io.carillon.shard.SessionOwner;
-import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.SessionOwner;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.storage.Store;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
@@ -98,7 +106,7 @@ public final class ClusterNode implements Deployment {
     /**
      * Opens the log and the links; nobody is met yet. Blocks on the disk and a socket.
      *
-     * @param eventLoops how many lanes these have
+     * @param eventLoops how many delivery loops these have
      * @param time goes by that of the cluster once others are met
      * @param entrance stands at the socket that other nodes dial; see {@link GrpcLinks#start}
      * @param readiness told why the node is not ready, or null when it is
@@ -202,8 +210,8 @@ public final class ClusterNode implements Deployment {
     }
 
     @Override
-    public Steering steering(Shards shards) {
-        return new ClusterSteering(
+    public ClusterAdmin steering(Shards shards) {
+        return new ClusterControl(
                 setup.config().get(ClusterKeys.NAME),
                 core,
                 log,
@@ -238,8 +246,8 @@ public final class ClusterNode implements Deployment {
     }
 
     @Override
-    public List<DeliveryLoop> lanes(List<? extends DeliveryLoop> eventLoops) {
-        return core.once(eventLoops);
+    public List<DeliveryLoop> wrapEventLoops(List<? extends DeliveryLoop> eventLoops) {
+        return core.deduplicating(eventLoops);
     }
 
     @Override
@@ -307,20 +315,21 @@ public final class ClusterNode implements Deployment {
                         time,
                         core.joined()::isDone);
         SharedMap clocks = joining.map("clocks", shared, shared, SharedMapSettings.DEFAULT);
-        links.loop().offer(() -> shared.into(clocks, links.loop()));
+        links.loop().offer(() -> shared.shareThrough(clocks, links.loop()));
         LookupMap pages = joining.lookupMap("wants", core::rewritePages);
         SharedMap said =
                 joining.map("leaders", core.ownPart(), core.follower(), SharedMapSettings.DEFAULT);
         SharedBans known = bans;
         if (known != null) {
-            known.into(joining.map("bans", known, known, SharedMapSettings.DEFAULT), links.loop());
+            known.shareThrough(
+                    joining.map("bans", known, known, SharedMapSettings.DEFAULT), links.loop());
         }
         onLoop(
                 () -> {
-                    core.meet(
+                    core.join(
                             new ClusterServices(
                                     joining.members(),
-                                    Lookup.SYSTEM,
+                                    HostResolver.SYSTEM,
                                     new LookupPages(pages),
                                     said::put,
                                     readiness,
@@ -336,7 +345,7 @@ public final class ClusterNode implements Deployment {
     }
 
     @Override
-    public CompletableFuture<String> over() {
+    public CompletableFuture<String> stopReason() {
         return core.expelled();
     }
 
@@ -365,7 +374,7 @@ public final class ClusterNode implements Deployment {
     public void close() {
         ClusterMember leaving = member;
         if (leaving != null) {
-            farewell();
+            announceLeaving();
             leaving.leave();
         }
         log.close(); // its shards tell the routes that they are not led here any more
@@ -373,7 +382,7 @@ public final class ClusterNode implements Deployment {
     }
 
     /** Before this node is no member: whoever misses one that may go on waits for seconds. */
-    private void farewell() {
+    private void announceLeaving() {
         try {
             CompletableFuture.supplyAsync(core::leave, links.loop())
                     .thenCompose(Function.identity())

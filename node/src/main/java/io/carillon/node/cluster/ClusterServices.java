@@ -2,13 +2,15 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.interest.SharedPages;
 import io.carillon.cluster.membership.Members;
+import io.carillon.node.cluster.messaging.HostResolver;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link ClusterCore} meets the other nodes by; called on the cluster loop.
+ * The services through which a {@link ClusterCore} meets the other nodes; called on the cluster
+ * loop.
  *
  * @param map takes what this node says of its shards, by key, for nodes that join later
  * @param readiness told why the node is not ready, or null when it is
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterServices(
         Members members,
-        Lookup lookup,
+        HostResolver lookup,
         SharedPages pages,
         BiConsumer<String, byte[]> map,
         Consumer<@Nullable String> readiness,

@@ -2,8 +2,8 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.link.LinkIdentity;
-import io.carillon.cluster.link.LinkSettings;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.frame.LinkSettings;
 import io.carillon.cluster.link.grpc.LinkTls;
 import io.carillon.cluster.membership.Discovery;
 import io.carillon.cluster.membership.HostPort;
@@ -13,15 +13,17 @@ import io.carillon.cluster.membership.Release;
 import io.carillon.cluster.ownership.DrainSettings;
 import io.carillon.cluster.ownership.founding.BootstrapRules;
 import io.carillon.cluster.replication.SyncPolicy;
-import io.carillon.cluster.replication.raft.RaftSettings;
-import io.carillon.config.BindAddress;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.ClusterKeys;
-import io.carillon.config.DiscoveryConfig;
 import io.carillon.config.MemoryBudget;
-import io.carillon.config.MqttKeys;
-import io.carillon.config.NodeKeys;
 import io.carillon.config.Version;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.cluster.DiscoveryConfig;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
+import io.carillon.node.cluster.members.LiveIncarnations;
+import io.carillon.node.cluster.scaling.RequestFiles;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -143,8 +145,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
     }
 
     /** What the operator asks for at this node. */
-    Requests requests() {
-        return new Requests(config.dataDir());
+    RequestFiles requests() {
+        return new RequestFiles(config.dataDir());
     }
 
     static RaftSettings raft(CarillonConfig config, SyncPolicy sync) {

@@ -8,7 +8,7 @@ import io.carillon.cluster.ownership.NodePlacement;
 import io.carillon.cluster.ownership.founding.BootstrapRules;
 
 /**
- * What a {@link ClusterCore} is told.
+ * The settings of a {@link ClusterCore}.
  *
  * @param disk which disk the node has
  * @param zone what may fail together with this node; empty if nothing is known

@@ -2,9 +2,11 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
-import io.carillon.cluster.link.Message;
+import io.carillon.cluster.link.message.Message;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.node.cluster.messaging.PeerMessageType;
 import io.carillon.peers.PeerCodec;
 import io.carillon.peers.PeerMessage;
 import io.carillon.peers.SessionMessage;
@@ -30,7 +32,7 @@ record PeerTrafficHandler(
         RetainedAnswers retained) {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
-    void at(PeerMessageDispatcher peerMessageDispatcher) {
+    void register(PeerMessageDispatcher peerMessageDispatcher) {
         peerMessageDispatcher.on(PeerMessageType.LOG, this::frame);
         peerMessageDispatcher.onMember(PeerMessageType.TRAFFIC, this::traffic);
         peerMessageDispatcher.onQuestion(PeerMessageType.QUESTION, (_, asked) -> question(asked));

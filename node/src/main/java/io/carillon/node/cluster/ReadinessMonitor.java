@@ -5,6 +5,8 @@ import io.carillon.cluster.lease.Lease;
 import io.carillon.cluster.membership.Members;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.node.cluster.leaders.LeaderTable;
+import io.carillon.node.cluster.scaling.Scaling;
 import io.carillon.peers.route.Routes;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -33,9 +35,9 @@ final class ReadinessMonitor {
 
     private final Loop loop;
     private final Members members;
-    private final LeaderBook leaders;
+    private final LeaderTable leaders;
     private final Routes routes;
-    private final Serving serving;
+    private final ServingGate serving;
     private final Lease lease;
     private final Runnable resumed;
     private final Runnable held;
@@ -75,9 +77,9 @@ final class ReadinessMonitor {
     ReadinessMonitor(
             Loop loop,
             ClusterServices services,
-            LeaderBook leaders,
+            LeaderTable leaders,
             Routes routes,
-            Serving serving,
+            ServingGate serving,
             Lease lease,
             Runnable resumed,
             Runnable held,
@@ -165,8 +167,8 @@ final class ReadinessMonitor {
         sendAway(majority && lease.countsOnMajority());
     }
 
-    private static Serving.Obstacle obstacle(String missing) {
-        return new Serving.Obstacle(
+    private static ServingGate.Obstacle obstacle(String missing) {
+        return new ServingGate.Obstacle(
                 missing.equals(DRAINED)
                         ? ReasonCode.USE_ANOTHER_SERVER
                         : ReasonCode.SERVER_UNAVAILABLE,

@@ -6,10 +6,10 @@ import io.carillon.api.v1.Shard;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.ownership.Ownership;
-import io.carillon.cluster.replication.raft.ReplicaStats;
-import io.carillon.shard.ShardSize;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.shard.api.ShardSize;
 
-/** What this node knows of shards, in the words of the admin API. */
+/** Describes shards in the terms of the admin API. */
 final class ShardFacts {
     private ShardFacts() {}
 

@@ -2,35 +2,40 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
+import io.carillon.node.cluster.leaders.LeaderTable;
+import io.carillon.node.cluster.lease.DeliveryGate;
+import io.carillon.node.cluster.members.LiveIncarnations;
+import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.PeerSender;
 import io.carillon.peers.Starts;
-import io.carillon.peers.publish.MembersHere;
+import io.carillon.peers.publish.LocalSharedMembers;
 import io.carillon.peers.publish.PeerPublishReceiver;
 import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.publish.SharedDeduplication;
 import io.carillon.peers.retained.RetainedAnswers;
 import io.carillon.peers.route.Routes;
 import io.carillon.peers.session.ClusterSessions;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.topic.DeliveryLoops;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What clients' messages and sessions go through on their way between nodes. */
+/** The parts that carry clients' messages and sessions between nodes. */
 record Traffic(
         Shards shards,
         PublishDispatcher dispatcher,
         ClusterSessions sessions,
-        Serving serving,
+        ServingGate serving,
         DeliveryGate deliveryGate) {
     /** On the cluster loop. */
     static Traffic of(
             CoreSettings settings,
             CoreHost host,
-            DeliveryLoops lanes,
+            DeliveryLoops deliveryLoops,
             Routes routes,
-            LeaderBook leaders,
+            LeaderTable leaders,
             Shards shards,
             List<? extends DeliveryLoop> eventLoops,
             Supplier<ShardRouter> publisher,
@@ -38,8 +43,8 @@ record Traffic(
             SharedDeduplication sharedDeduplication) {
         Loop loop = host.loop();
         PeerSender sender = host.ends().sender();
-        MembersHere members =
-                new MembersHere(
+        LocalSharedMembers members =
+                new LocalSharedMembers(
                         routes.trie(),
                         eventLoops,
                         publisher,
@@ -48,7 +53,7 @@ record Traffic(
         PublishDispatcher dispatcher =
                 new PublishDispatcher(
                         loop,
-                        lanes,
+                        deliveryLoops,
                         shards,
                         sender,
                         leaders,
@@ -63,7 +68,7 @@ record Traffic(
         PeerPublishReceiver receiver =
                 new PeerPublishReceiver(
                         loop,
-                        lanes,
+                        deliveryLoops,
                         routes.trie(),
                         eventLoops,
                         shards,
@@ -81,9 +86,9 @@ record Traffic(
                         LiveIncarnations.firstConnection(settings.source()));
         RetainedAnswers retained = new RetainedAnswers(loop, shards, sender, leaders);
         new PeerTrafficHandler(host.log(), dispatcher, receiver, sessions, retained)
-                .at(host.ends().dispatcher());
+                .register(host.ends().dispatcher());
         return new Traffic(
-                shards, dispatcher, sessions, new Serving(sessions, dispatcher), deliveryGate);
+                shards, dispatcher, sessions, new ServingGate(sessions, dispatcher), deliveryGate);
     }
 
     /** The node is not there any more; the result is for when it acts on nothing of before. */

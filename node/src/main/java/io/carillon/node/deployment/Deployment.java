@@ -1,7 +1,7 @@
 package io.carillon.node.deployment;
 
+import io.carillon.admin.ClusterAdmin;
 import io.carillon.admin.OtherNodes;
-import io.carillon.admin.Steering;
 import io.carillon.ban.Bans;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
@@ -10,14 +10,14 @@ import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
-import io.carillon.net.RouteBarrier;
+import io.carillon.net.connection.RouteBarrier;
 import io.carillon.record.ShardRecord;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.RetainedSource;
-import io.carillon.shard.RouteAnnouncer;
-import io.carillon.shard.SessionOwner;
-import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.SessionOwner;
+import io.carillon.shard.api.ShardRouter;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import java.util.List;
@@ -46,7 +46,7 @@ public interface Deployment extends AutoCloseable {
     OtherNodes others();
 
     /** Steers the node among the others, for the admin API. */
-    Steering steering(Shards shards);
+    ClusterAdmin steering(Shards shards);
 
     /** What the leader of a shard reads; on the shard's loop. */
     StoreView view(int shard);
@@ -68,12 +68,12 @@ public interface Deployment extends AutoCloseable {
     }
 
     /** The event loops, as publications go to them. */
-    List<? extends DeliveryLoop> lanes(List<? extends DeliveryLoop> eventLoops);
+    List<? extends DeliveryLoop> wrapEventLoops(List<? extends DeliveryLoop> eventLoops);
 
     /**
      * The ways of publications that leave their event loop.
      *
-     * @param eventLoops those of {@link #lanes}
+     * @param eventLoops those of {@link #wrapEventLoops}
      * @param publisher the router; asked for later
      */
     ShardDelivery shardDelivery(
@@ -107,7 +107,7 @@ public interface Deployment extends AutoCloseable {
     CompletableFuture<Void> serving();
 
     /** Completes with a reason if the node has to stop. */
-    CompletableFuture<String> over();
+    CompletableFuture<String> stopReason();
 
     /** Hands on what the node leads. Blocks. */
     void drain();

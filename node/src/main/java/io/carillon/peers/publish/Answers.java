@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What other nodes are told of their publications: nearly always that all of them are stored, so
- * that is one message for all of a turn. On the cluster loop.
+ * Answers the publications of other nodes: nearly always that all of them are stored, so that is
+ * one message for all of a turn. On the cluster loop.
  */
 final class Answers {
     private final Loop loop;

@@ -3,9 +3,9 @@ package io.carillon.peers.publish;
 import io.carillon.loop.AnyThread;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.TakenNumbers;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import java.util.LinkedHashMap;
@@ -22,27 +22,28 @@ import org.jspecify.annotations.Nullable;
 public final class DeduplicatingLoop implements DeliveryLoop {
     private static final int SOURCES_MAX = 10_000;
 
-    private final DeliveryLoop lane;
+    private final DeliveryLoop deliveryLoop;
     private final SharedDeduplication sharedDeduplication;
 
     /** What of each session was handed out, those heard of last. Guarded by itself. */
     private final Map<Long, TakenNumbers> sessions = new LinkedHashMap<>(0, 0.75f, true);
 
     /**
-     * A lane that nothing went through yet.
+     * A delivery loop that nothing went through yet.
      *
-     * @param sharedDeduplication what all lanes of the node together have of shared subscriptions
+     * @param sharedDeduplication what all delivery loops of the node together have of shared
+     *     subscriptions
      */
-    public DeduplicatingLoop(DeliveryLoop lane, SharedDeduplication sharedDeduplication) {
-        this.lane = lane;
+    public DeduplicatingLoop(DeliveryLoop deliveryLoop, SharedDeduplication sharedDeduplication) {
+        this.deliveryLoop = deliveryLoop;
         this.sharedDeduplication = sharedDeduplication;
     }
 
     @Override
-    public void handOut(Publication publication, Targets targets, @Nullable Receipt receipt) {
+    public void deliver(Publication publication, Targets targets, @Nullable Receipt receipt) {
         PublishSequence sequence = publication.sequence();
         if (sequence == null || takes(sequence, sharedFilter(targets))) {
-            lane.handOut(publication, targets, receipt);
+            deliveryLoop.deliver(publication, targets, receipt);
         }
     }
 

@@ -8,12 +8,12 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.ShardMessage;
-import io.carillon.shard.ShardMessage.Purpose;
-import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.shard.api.ShardRouter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives errands to whoever takes them now: a shard of this node, or another node. What somebody
- * waits for is kept until it is answered; what is not taken goes again, with all behind it, to
- * whoever takes it then. On the cluster loop, but for the counters.
+ * Gives pending deliveries to whoever takes them now: a shard of this node, or another node. What
+ * somebody waits for is kept until it is answered; what is not taken goes again, with all behind
+ * it, to whoever takes it then. On the cluster loop, but for the counters.
  */
 final class DeliverySender {
     private static final long RETRY_MILLIS = 100;
@@ -117,7 +117,7 @@ final class DeliverySender {
     private static OutgoingPublish outgoing(
             List<OutgoingPublish> frames, NodeId to, Publication publication) {
         for (OutgoingPublish each : frames) {
-            if (each.to().equals(to)) {
+            if (each.target().equals(to)) {
                 return each;
             }
         }
@@ -138,12 +138,12 @@ final class DeliverySender {
 
     void send(OutgoingPublish outgoing) {
         if (!outgoing.isAwaited()) {
-            peers.tellOnce(outgoing.to(), outgoing.message(NOWHERE, source));
+            peers.tellOnce(outgoing.target(), outgoing.message(NOWHERE, source));
             return;
         }
         long number = ++lastFrame;
-        outgoing.errands().forEach(each -> each.given(number));
-        if (peers.tell(outgoing.to(), outgoing.message(number, source))) {
+        outgoing.pending().forEach(each -> each.given(number));
+        if (peers.tell(outgoing.target(), outgoing.message(number, source))) {
             underWay.put(number, outgoing);
         } else {
             returned(outgoing, number);
@@ -152,7 +152,7 @@ final class DeliverySender {
 
     /** The node is not there, or takes no more. */
     private void returned(OutgoingPublish outgoing, long number) {
-        for (PendingDelivery delivery : outgoing.errands()) {
+        for (PendingDelivery delivery : outgoing.pending()) {
             answered(delivery, number, ReasonCode.USE_ANOTHER_SERVER);
         }
     }
@@ -167,7 +167,7 @@ final class DeliverySender {
         if (outgoing == null) {
             return;
         }
-        for (PendingDelivery delivery : outgoing.errands()) {
+        for (PendingDelivery delivery : outgoing.pending()) {
             boolean here = !elsewhere.contains(delivery.stream().shard());
             answered(delivery, number, here ? whole : ReasonCode.USE_ANOTHER_SERVER);
         }
@@ -181,7 +181,7 @@ final class DeliverySender {
         Map<Long, OutgoingPublish> lost = new TreeMap<>(); // in the order of sending
         underWay.forEach(
                 (number, outgoing) -> {
-                    if (outgoing.to().equals(node)) {
+                    if (outgoing.target().equals(node)) {
                         lost.put(number, outgoing);
                     }
                 });
@@ -217,7 +217,7 @@ final class DeliverySender {
         stream.leader(leader);
         if (wasHere) { // what the shard's loop has still to refuse comes back first
             stream.hold();
-            shards.behind(shard, () -> loop.execute(() -> released(stream)));
+            shards.runAfterQueued(shard, () -> loop.execute(() -> released(stream)));
         } else {
             giveAgain(stream);
         }
@@ -235,7 +235,7 @@ final class DeliverySender {
             if (taker == null) {
                 return;
             }
-            if (!delivery.stands()) {
+            if (!delivery.isCurrent()) {
                 forget(delivery);
                 delivery.done(ReasonCode.USE_ANOTHER_SERVER);
                 continue;

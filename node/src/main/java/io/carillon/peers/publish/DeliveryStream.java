@@ -7,9 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is on its way to one shard, or to the transient subscribers of one node: all that is not
- * answered, in its order and numbered without gaps. While nobody takes it, it waits; then all of it
- * goes again from the first on. On the cluster loop.
+ * The messages on their way to one shard, or to the transient subscribers of one node: all that is
+ * not answered, in its order and numbered without gaps. While nobody takes it, it waits; then all
+ * of it goes again from the first on. On the cluster loop.
  */
 final class DeliveryStream {
     private final int shard;
@@ -21,7 +21,7 @@ final class DeliveryStream {
 
     /**
      * @param shard its number, or {@link io.carillon.peers.PeerMessage.Part#TRANSIENTS}
-     * @param leader who takes errands now
+     * @param leader who takes pending deliveries now
      */
     DeliveryStream(int shard, @Nullable NodeId leader) {
         this.shard = shard;
@@ -32,12 +32,12 @@ final class DeliveryStream {
         return shard;
     }
 
-    /** Whom errands are given to now, or null while they have to wait. */
+    /** Whom pending deliveries are given to now, or null while they have to wait. */
     @Nullable NodeId open() {
         return holds > 0 || refused ? null : leader;
     }
 
-    /** Who leads the shard, or is the node, whether errands are given or not. */
+    /** Who leads the shard, or is the node, whether pending deliveries are given or not. */
     @Nullable NodeId leader() {
         return leader;
     }
@@ -56,7 +56,7 @@ final class DeliveryStream {
         holds--;
     }
 
-    /** Gives nothing until the next try: an errand was not taken. */
+    /** Gives nothing until the next try: a pending delivery was not taken. */
     void refuse() {
         refused = true;
     }

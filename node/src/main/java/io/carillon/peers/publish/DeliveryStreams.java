@@ -29,7 +29,7 @@ final class DeliveryStreams {
         return toNodes.computeIfAbsent(node, to -> new DeliveryStream(Part.TRANSIENTS, to));
     }
 
-    /** Those on which an errand was not taken. */
+    /** Those on which a pending delivery was not taken. */
     List<DeliveryStream> refused() {
         List<DeliveryStream> refused = new ArrayList<>();
         toShards.stream().filter(DeliveryStream::isRefused).forEach(refused::add);

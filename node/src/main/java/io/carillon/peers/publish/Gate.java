@@ -3,8 +3,7 @@ package io.carillon.peers.publish;
 import io.carillon.cluster.NodeId;
 
 /**
- * What publications of other nodes pass on their way to the connections of this one. On the cluster
- * loop.
+ * The gate between other nodes' publications and the connections of this one. On the cluster loop.
  */
 public interface Gate {
     /**

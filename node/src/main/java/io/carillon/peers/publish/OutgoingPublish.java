@@ -3,7 +3,7 @@ package io.carillon.peers.publish;
 import io.carillon.cluster.NodeId;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
-import io.carillon.shard.Publication;
+import io.carillon.shard.api.Publication;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,14 +12,14 @@ final class OutgoingPublish {
     private final NodeId to;
     private final Publication publication;
     private final List<Part> parts = new ArrayList<>();
-    private final List<PendingDelivery> errands = new ArrayList<>();
+    private final List<PendingDelivery> pending = new ArrayList<>();
 
     OutgoingPublish(NodeId to, Publication publication) {
         this.to = to;
         this.publication = publication;
     }
 
-    NodeId to() {
+    NodeId target() {
         return to;
     }
 
@@ -28,16 +28,16 @@ final class OutgoingPublish {
     }
 
     void add(PendingDelivery delivery) {
-        errands.add(delivery);
+        pending.add(delivery);
         parts.add(delivery.part());
     }
 
     boolean isAwaited() {
-        return errands.stream().anyMatch(PendingDelivery::isAwaited);
+        return pending.stream().anyMatch(PendingDelivery::isAwaited);
     }
 
-    List<PendingDelivery> errands() {
-        return errands;
+    List<PendingDelivery> pending() {
+        return pending;
     }
 
     Publishing message(long number, long sender) {

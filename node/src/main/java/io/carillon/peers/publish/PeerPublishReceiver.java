@@ -7,14 +7,14 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.peers.Peers;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.SequenceCheck;
-import io.carillon.shard.ShardMessage;
-import io.carillon.shard.ShardMessage.Purpose;
 import io.carillon.shard.Shards;
-import io.carillon.shard.StalePublishFilter;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardMessage;
+import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.shard.queue.SequenceCheck;
+import io.carillon.shard.queue.StalePublishFilter;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.TopicTrie;
@@ -30,12 +30,12 @@ import java.util.function.Consumer;
  */
 public final class PeerPublishReceiver {
     private final Loop loop;
-    private final DeliveryLoops lanes;
+    private final DeliveryLoops deliveryLoops;
     private final TopicTrie trie;
     private final List<? extends DeliveryLoop> eventLoops;
     private final Shards shards;
     private final Answers answers;
-    private final MembersHere members;
+    private final LocalSharedMembers members;
     private final Consumer<NodeId> retaining;
     private final Gate gate;
 
@@ -51,16 +51,16 @@ public final class PeerPublishReceiver {
      */
     public PeerPublishReceiver(
             Loop loop,
-            DeliveryLoops lanes,
+            DeliveryLoops deliveryLoops,
             TopicTrie trie,
             List<? extends DeliveryLoop> eventLoops,
             Shards shards,
             Peers peers,
-            MembersHere members,
+            LocalSharedMembers members,
             Consumer<NodeId> retaining,
             Gate gate) {
         this.loop = loop;
-        this.lanes = lanes;
+        this.deliveryLoops = deliveryLoops;
         this.trie = trie;
         this.eventLoops = eventLoops;
         this.shards = shards;
@@ -106,18 +106,18 @@ public final class PeerPublishReceiver {
     private void toTransients(Publication publication, Part part, long sender, Receipt share) {
         ShardMessage.Order order = part.order(sender);
         switch (order == null ? SequenceCheck.Place.NEXT : sequenceCheck.take(order)) {
-            case NEXT -> handOut(publication, part.purpose(), share);
+            case NEXT -> deliver(publication, part.purpose(), share);
             case TAKEN -> share.done(ReasonCode.SUCCESS);
             case BEHIND_A_GAP -> share.done(ReasonCode.USE_ANOTHER_SERVER);
         }
     }
 
-    private void handOut(Publication publication, Purpose purpose, Receipt share) {
+    private void deliver(Publication publication, Purpose purpose, Receipt share) {
         switch (purpose) {
             case Purpose.Matching _ -> {
-                boolean late = stalePublishFilter.is(publication);
+                boolean late = stalePublishFilter.isStale(publication);
                 if (!late) {
-                    handOut(publication);
+                    deliver(publication);
                 }
                 share.done(late ? ReasonCode.SESSION_TAKEN_OVER : ReasonCode.SUCCESS);
             }
@@ -126,10 +126,10 @@ public final class PeerPublishReceiver {
         }
     }
 
-    private void handOut(Publication publication) {
-        for (LoopTargets each : trie.match(publication.message().topic()).lanes()) {
-            if (lanes.kind(each.lane()) == DeliveryLoops.Kind.EVENT_LOOP) {
-                eventLoops.get(each.lane()).handOut(publication, each.targets(), null);
+    private void deliver(Publication publication) {
+        for (LoopTargets each : trie.match(publication.message().topic()).deliveryLoops()) {
+            if (deliveryLoops.kind(each.deliveryLoop()) == DeliveryLoops.Kind.EVENT_LOOP) {
+                eventLoops.get(each.deliveryLoop()).deliver(publication, each.targets(), null);
             }
         }
     }

@@ -4,9 +4,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.record.PublishSequence;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.ShardMessage.Purpose;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardMessage.Purpose;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +61,8 @@ final class PendingDelivery {
      * False if it is for transient subscribers and somebody else publishes it since: who subscribes
      * after that is not to get it. Shards know what they have by its number.
      */
-    boolean stands() {
-        return stream.shard() != Part.TRANSIENTS || share == null || share.stands();
+    boolean isCurrent() {
+        return stream.shard() != Part.TRANSIENTS || share == null || share.isCurrent();
     }
 
     int bytes() {

@@ -17,12 +17,12 @@ import io.carillon.peers.route.PeerNode;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.DropHistory;
 import io.carillon.session.DropRecord;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.ShardMessage.Purpose;
-import io.carillon.shard.ShardRouter;
 import io.carillon.shard.Shards;
-import io.carillon.shard.SharedSelection;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ways of a node of a cluster: the one place where it is decided, in order, what goes to a
- * shard of this node and what to another node. On the cluster loop, but for {@link #handOut} and
+ * shard of this node and what to another node. On the cluster loop, but for {@link #deliver} and
  * the counters.
  *
  * <p>What somebody waits for is kept until it is answered, and goes to the next leader of its shard
@@ -49,13 +49,13 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 public final class PublishDispatcher implements ShardDelivery {
     private final Loop loop;
-    private final DeliveryLoops lanes;
+    private final DeliveryLoops deliveryLoops;
     private final Shards shards;
     private final Starts starts;
-    private final MembersHere here;
+    private final LocalSharedMembers here;
     private final Settings settings;
     private final DeliverySender sender;
-    private final RetainedUnderWay retained = new RetainedUnderWay();
+    private final PendingRetained retained = new PendingRetained();
     private final LongAdder dropped = new LongAdder();
 
     /** What was dropped last, by shard. */
@@ -79,16 +79,16 @@ public final class PublishDispatcher implements ShardDelivery {
      */
     public PublishDispatcher(
             Loop loop,
-            DeliveryLoops lanes,
+            DeliveryLoops deliveryLoops,
             Shards shards,
             Peers peers,
             ShardLeaders leaders,
             Supplier<ShardRouter> publisher,
             Starts starts,
-            MembersHere here,
+            LocalSharedMembers here,
             Settings settings) {
         this.loop = loop;
-        this.lanes = lanes;
+        this.deliveryLoops = deliveryLoops;
         this.shards = shards;
         this.starts = starts;
         this.here = here;
@@ -152,26 +152,26 @@ public final class PublishDispatcher implements ShardDelivery {
 
     @Override
     public long place(Subscriber member) {
-        int lane = member.lane();
-        return switch (lanes.kind(lane)) {
+        int deliveryLoop = member.deliveryLoop();
+        return switch (deliveryLoops.kind(deliveryLoop)) {
             case EVENT_LOOP -> settings.source();
-            case SHARD, FAR_SHARD -> lanes.shardOf(lane);
+            case SHARD, FAR_SHARD -> deliveryLoops.shardOf(deliveryLoop);
             case PEER -> starts.of(((PeerNode) member).node());
         };
     }
 
     @Override
-    public void handOut(
+    public void deliver(
             Publication publication,
             LoopTargets[] match,
             List<Target> members,
             List<SharedSelection.One> chosen,
             @Nullable PublishReceipt receipt) {
         Receipt whole = receipt == null ? null : receipt.share();
-        loop.execute(() -> handOut(publication, match, members, chosen, whole));
+        loop.execute(() -> deliver(publication, match, members, chosen, whole));
     }
 
-    private void handOut(
+    private void deliver(
             Publication publication,
             LoopTargets[] match,
             List<Target> members,
@@ -255,16 +255,16 @@ public final class PublishDispatcher implements ShardDelivery {
         return CompletableFuture.supplyAsync(() -> DropHistory.newestFirst(lost.get(shard)), loop);
     }
 
-    /** The way to the subscribers of a lane, or null if they have it already. */
+    /** The way to the subscribers of a delivery loop, or null if they have it already. */
     private @Nullable DeliveryStream stream(LoopTargets targets, LoopTargets[] match) {
-        int lane = targets.lane();
-        return switch (lanes.kind(lane)) {
+        int deliveryLoop = targets.deliveryLoop();
+        return switch (deliveryLoops.kind(deliveryLoop)) {
             case EVENT_LOOP -> null;
-            case SHARD -> toShard(lanes.shardOf(lane));
+            case SHARD -> toShard(deliveryLoops.shardOf(deliveryLoop));
             case FAR_SHARD -> {
-                int shard = lanes.shardOf(lane);
+                int shard = deliveryLoops.shardOf(deliveryLoop);
                 // Both while leaders change.
-                yield hasLane(match, lanes.shardLane(shard)) ? null : toShard(shard);
+                yield hasLoop(match, deliveryLoops.shardLoop(shard)) ? null : toShard(shard);
             }
             case PEER -> sender.ways().toNode(nodeOf(targets.targets()));
         };
@@ -272,10 +272,10 @@ public final class PublishDispatcher implements ShardDelivery {
 
     /** The way to a member of a shared subscription. */
     private DeliveryStream stream(Subscriber member) {
-        int lane = member.lane();
-        return switch (lanes.kind(lane)) {
+        int deliveryLoop = member.deliveryLoop();
+        return switch (deliveryLoops.kind(deliveryLoop)) {
             case EVENT_LOOP -> throw new IllegalArgumentException(member + " is here");
-            case SHARD, FAR_SHARD -> toShard(lanes.shardOf(lane));
+            case SHARD, FAR_SHARD -> toShard(deliveryLoops.shardOf(deliveryLoop));
             case PEER -> sender.ways().toNode(((PeerNode) member).node());
         };
     }
@@ -307,9 +307,9 @@ public final class PublishDispatcher implements ShardDelivery {
         sender.gone(node);
     }
 
-    private static boolean hasLane(LoopTargets[] match, int lane) {
+    private static boolean hasLoop(LoopTargets[] match, int deliveryLoop) {
         for (LoopTargets each : match) {
-            if (each.lane() == lane) {
+            if (each.deliveryLoop() == deliveryLoop) {
                 return true;
             }
         }
@@ -322,7 +322,7 @@ public final class PublishDispatcher implements ShardDelivery {
                 return ((PeerNode) target.subscriber()).node();
             }
         }
-        throw new IllegalArgumentException("a lane without targets");
+        throw new IllegalArgumentException("a delivery loop without targets");
     }
 
     private static String filterOf(Target member) {

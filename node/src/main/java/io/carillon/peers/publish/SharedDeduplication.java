@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the transient members of shared subscriptions at this node were given of exactly-once
- * publishers, all of them together: what one had nobody else gets, though it has left
+ * Remembers the exactly-once messages that this node's transient members of shared subscriptions
+ * were given, all of them together: what one had nobody else gets, though it has left
  * [MQTT-4.8.2-5].
  */
 @AnyThread

@@ -26,11 +26,11 @@ final class Incoming implements WantsListener {
     private final RemoteShard[] shards;
     private final PeerNodes peers;
 
-    Incoming(DeliveryLoops lanes, TopicTrie trie) {
+    Incoming(DeliveryLoops deliveryLoops, TopicTrie trie) {
         this.trie = trie;
-        this.shards = new RemoteShard[lanes.shards()];
-        this.peers = new PeerNodes(lanes);
-        Arrays.setAll(shards, shard -> new RemoteShard(lanes, shard));
+        this.shards = new RemoteShard[deliveryLoops.shards()];
+        this.peers = new PeerNodes(deliveryLoops);
+        Arrays.setAll(shards, shard -> new RemoteShard(deliveryLoops, shard));
     }
 
     @Override

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What other threads have the cluster loop do for the routes, in the order of their calls. However
- * many calls come at once, few tasks of the loop do them.
+ * The ordered queue of route changes from other threads to the cluster loop. However many calls
+ * come at once, few tasks of the loop do them.
  *
  * <p>The queue is bounded by what fills it: a subscription waits for its SUBACK, of which a
  * connection has a few at a time, and goes but once.

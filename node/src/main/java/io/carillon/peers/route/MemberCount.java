@@ -4,7 +4,8 @@ import io.carillon.cluster.interest.Attributes;
 import java.nio.ByteBuffer;
 
 /**
- * How many members a shared subscription has somewhere: what goes with its filter to other nodes.
+ * The number of a shared subscription's members at one place: what goes with its filter to other
+ * nodes.
  *
  * @param connected those with a client that is connected
  * @param total all, at least 1

@@ -17,9 +17,9 @@ final class Outgoing implements FilterListener {
     private final Mailbox mailbox;
     private final @Nullable Announcer[] announcers;
 
-    Outgoing(DeliveryLoops lanes, Mailbox mailbox) {
+    Outgoing(DeliveryLoops deliveryLoops, Mailbox mailbox) {
         this.mailbox = mailbox;
-        this.announcers = new @Nullable Announcer[lanes.parties()];
+        this.announcers = new @Nullable Announcer[deliveryLoops.parties()];
     }
 
     @Nullable Announcer announcer(int party) {

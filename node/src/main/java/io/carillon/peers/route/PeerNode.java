@@ -8,8 +8,8 @@ import io.carillon.topic.RemoteSubscribers;
 public final class PeerNode extends RemoteSubscribers {
     private final NodeId node;
 
-    public PeerNode(DeliveryLoops lanes, int index, NodeId node) {
-        super(lanes.peerLane(index), "node " + node);
+    public PeerNode(DeliveryLoops deliveryLoops, int index, NodeId node) {
+        super(deliveryLoops.peerLoop(index), "node " + node);
         this.node = node;
     }
 

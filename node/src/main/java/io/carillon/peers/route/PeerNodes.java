@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The other nodes that have routes here, each with a lane of its own. A lane is free again once the
- * last route of its node is gone. On the cluster loop.
+ * The other nodes that have routes here, each with a delivery loop of its own. A delivery loop is
+ * free again once the last route of its node is gone. On the cluster loop.
  */
 final class PeerNodes {
     private static final class Known {
@@ -22,12 +22,12 @@ final class PeerNodes {
         }
     }
 
-    private final DeliveryLoops lanes;
+    private final DeliveryLoops deliveryLoops;
     private final Map<NodeId, Known> known = new HashMap<>();
     private final BitSet used = new BitSet();
 
-    PeerNodes(DeliveryLoops lanes) {
-        this.lanes = lanes;
+    PeerNodes(DeliveryLoops deliveryLoops) {
+        this.deliveryLoops = deliveryLoops;
     }
 
     PeerNode of(NodeId node) {
@@ -50,6 +50,6 @@ final class PeerNodes {
     private Known enter(NodeId node) {
         int index = used.nextClearBit(0);
         used.set(index);
-        return new Known(new PeerNode(lanes, index, node), index);
+        return new Known(new PeerNode(deliveryLoops, index, node), index);
     }
 }

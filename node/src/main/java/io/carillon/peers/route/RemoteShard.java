@@ -7,8 +7,8 @@ import io.carillon.topic.RemoteSubscribers;
 public final class RemoteShard extends RemoteSubscribers {
     private final int shard;
 
-    RemoteShard(DeliveryLoops lanes, int shard) {
-        super(lanes.farLane(shard), "shard " + shard);
+    RemoteShard(DeliveryLoops deliveryLoops, int shard) {
+        super(deliveryLoops.remoteShardLoop(shard), "shard " + shard);
         this.shard = shard;
     }
 

@@ -13,7 +13,7 @@ import io.carillon.cluster.interest.SharedPages;
 import io.carillon.cluster.lease.Lease;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
-import io.carillon.shard.RouteAnnouncer;
+import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.TopicTrie;
 import java.util.Objects;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 public final class Routes implements RouteAnnouncer {
     private final NodeId self;
-    private final DeliveryLoops lanes;
+    private final DeliveryLoops deliveryLoops;
     private final Loop loop;
     private final LongPredicate presence;
     private final BiConsumer<Integer, Runnable> rollCall;
@@ -49,22 +49,22 @@ public final class Routes implements RouteAnnouncer {
      * @param loop the cluster loop
      * @param presence true of connections whose nodes are members; any thread
      * @param rollCall has the connections of a shard announced, then runs the task; see {@link
-     *     #callRoll}
+     *     #awaitReattach}
      */
     public Routes(
             NodeId self,
-            DeliveryLoops lanes,
+            DeliveryLoops deliveryLoops,
             Loop loop,
             LongPredicate presence,
             BiConsumer<Integer, Runnable> rollCall) {
         this.self = self;
-        this.lanes = lanes;
+        this.deliveryLoops = deliveryLoops;
         this.loop = loop;
         this.presence = presence;
         this.rollCall = rollCall;
         this.mailbox = new Mailbox(loop);
-        this.outgoing = new Outgoing(lanes, mailbox);
-        this.trie = new TopicTrie(lanes, outgoing);
+        this.outgoing = new Outgoing(deliveryLoops, mailbox);
+        this.trie = new TopicTrie(deliveryLoops, outgoing);
     }
 
     /** The trie of this node. */
@@ -105,7 +105,7 @@ public final class Routes implements RouteAnnouncer {
                         loop,
                         streams,
                         pages,
-                        new Incoming(lanes, trie),
+                        new Incoming(deliveryLoops, trie),
                         prior,
                         settings,
                         owedMillis);
@@ -143,7 +143,7 @@ public final class Routes implements RouteAnnouncer {
      * there is one, a message that is accepted here may pass them by. On the cluster loop.
      */
     public int firstUnknownShard() {
-        for (int shard = 0; shard < lanes.shards(); shard++) {
+        for (int shard = 0; shard < deliveryLoops.shards(); shard++) {
             if (!interest().knows(new InterestSource.OfShard(new ShardId(shard)))) {
                 return shard;
             }
@@ -175,7 +175,7 @@ public final class Routes implements RouteAnnouncer {
     }
 
     @Override
-    public void callRoll(int shard, Runnable task) {
+    public void awaitReattach(int shard, Runnable task) {
         mailbox.add(() -> rollCall.accept(shard, task));
     }
 

@@ -7,9 +7,9 @@ import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.session.SessionCommand;
-import io.carillon.shard.AttachRequest;
-import io.carillon.shard.SessionOwner;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.SessionOwner;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -68,8 +68,8 @@ public final class ClusterSessions implements SessionOwner {
         switch (message) {
             case SessionMessage.ToLeader command -> remoteClients.received(from, command);
             case SessionMessage.ToConnection answer -> localClients.received(from, answer);
-            case SessionMessage.Roll roll -> reattachRounds.received(from, roll);
-            case SessionMessage.Inquiry inquiry -> audit.received(from, inquiry);
+            case SessionMessage.ReattachRound roll -> reattachRounds.received(from, roll);
+            case SessionMessage.Audit inquiry -> audit.received(from, inquiry);
         }
     }
 
@@ -79,7 +79,7 @@ public final class ClusterSessions implements SessionOwner {
      *
      * @param others the other nodes that are members
      */
-    public void callRoll(int shard, Collection<NodeId> others, Runnable then) {
+    public void awaitReattach(int shard, Collection<NodeId> others, Runnable then) {
         loop.assertInside();
         reattachRounds.call(shard, others, then);
     }

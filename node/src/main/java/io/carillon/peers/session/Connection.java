@@ -2,9 +2,9 @@ package io.carillon.peers.session;
 
 import io.carillon.loop.Loop;
 import io.carillon.session.SessionCommand;
-import io.carillon.shard.AttachRequest;
-import io.carillon.shard.Attached;
-import io.carillon.shard.ClientChannel;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.ClientChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ final class Connection {
 
     @Nullable LeaderLink link;
 
-    /** The number of the last tie to another node that was lost, or 0. */
+    /** The number of the last link to another node that was lost, or 0. */
     long formerNumber;
 
     /** Set once the connection has ended, and the leader does not know it yet. */

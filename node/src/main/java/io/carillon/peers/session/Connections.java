@@ -1,7 +1,7 @@
 package io.carillon.peers.session;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.shard.Attached;
+import io.carillon.shard.api.Attached;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -22,7 +22,7 @@ final class Connections {
 
     private final Map<Long, Connection> byNumber = new HashMap<>();
 
-    /** By the number of the tie that each had to another node last, and has no more. */
+    /** By the number of the link that each had to another node last, and has no more. */
     private final Map<Long, Connection> byFormerNumber = new HashMap<>();
 
     Connections(int shards) {
@@ -43,20 +43,20 @@ final class Connections {
     }
 
     void remove(Connection connection) {
-        untie(connection);
+        unbind(connection);
         byFormerNumber.remove(connection.formerNumber);
         byShard.get(connection.shard()).remove(connection);
         byAttachment.get(connection.shard()).remove(connection.attachment(), connection);
     }
 
-    void tie(Connection connection, LeaderLink link) {
+    void bind(Connection connection, LeaderLink link) {
         connection.link = link;
         if (link instanceof RemoteLeaderLink remote) {
             byNumber.put(remote.number(), connection);
         }
     }
 
-    void untie(Connection connection) {
+    void unbind(Connection connection) {
         if (connection.link instanceof RemoteLeaderLink remote) {
             byNumber.remove(remote.number());
             byFormerNumber.remove(connection.formerNumber);
@@ -70,15 +70,15 @@ final class Connections {
         return byAttachment.get(shard).get(attachment);
     }
 
-    /** The connection whose tie to that node has that number now. */
-    @Nullable Connection tied(NodeId leader, long number) {
+    /** The connection whose link to that node has that number now. */
+    @Nullable Connection bound(NodeId leader, long number) {
         Connection connection = byNumber.get(number);
         LeaderLink link = connection == null ? null : connection.link;
         return link != null && link.leader().equals(leader) ? connection : null;
     }
 
-    /** True if the tie was one of a connection that is here, and announces itself anew. */
-    boolean wasTied(long number) {
+    /** True if the link was one of a connection that is here, and announces itself anew. */
+    boolean wasBound(long number) {
         return byFormerNumber.containsKey(number);
     }
 
@@ -87,7 +87,7 @@ final class Connections {
     }
 
     /** Those that a node leads. */
-    List<Connection> tiedTo(NodeId leader) {
+    List<Connection> boundTo(NodeId leader) {
         return byNumber.values().stream()
                 .filter(each -> each.link != null && each.link.leader().equals(leader))
                 .toList();

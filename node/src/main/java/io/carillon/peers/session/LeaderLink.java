@@ -2,12 +2,12 @@ package io.carillon.peers.session;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.session.SessionCommand;
-import io.carillon.shard.Attached;
+import io.carillon.shard.api.Attached;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The way from a connection to the leader of its shard, and back, until one of them is replaced. On
- * the cluster loop. What is not taken is lost, and with it the tie: another one is needed.
+ * the cluster loop. What is not taken is lost, and with it the link: another one is needed.
  */
 sealed interface LeaderLink permits LocalLeaderLink, RemoteLeaderLink {
     NodeId leader();
@@ -27,7 +27,7 @@ sealed interface LeaderLink permits LocalLeaderLink, RemoteLeaderLink {
     /**
      * Nothing comes through any more once this returns.
      *
-     * @return the answer by which the connection was let in through this tie, if it was
+     * @return the answer by which the connection was let in through this link, if it was
      */
     @Nullable Attached end();
 }

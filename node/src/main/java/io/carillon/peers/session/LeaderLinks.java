@@ -5,15 +5,15 @@ import io.carillon.loop.Loop;
 import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.session.SessionCommand;
-import io.carillon.shard.Attached;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.Attached;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ties of this node's connections: each has one to whoever leads its shard, or waits for a
+ * The links of this node's connections: each has one to whoever leads its shard, or waits for a
  * leader; and when there is another one, it announces itself there. On the cluster loop.
  */
 final class LeaderLinks {
@@ -26,7 +26,7 @@ final class LeaderLinks {
     private final LocalLeaderLink.Listener listener;
     private final Connections connections;
 
-    /** Those without a tie. */
+    /** Those without a link. */
     private final Set<Connection> waiting = new LinkedHashSet<>();
 
     private boolean retrying;
@@ -36,7 +36,7 @@ final class LeaderLinks {
 
     /**
      * @param listener told what shards of this node say
-     * @param firstNumber from where on connections and ties are numbered
+     * @param firstNumber from where on connections and links are numbered
      */
     LeaderLinks(
             Peers peers,
@@ -55,12 +55,12 @@ final class LeaderLinks {
         this.lastNumber = firstNumber;
     }
 
-    /** A number that no other connection or tie of any start of this node has. */
+    /** A number that no other connection or link of any start of this node has. */
     long newNumber() {
         return ++lastNumber;
     }
 
-    /** Ties a connection to the leader of its shard, if there is one. */
+    /** Links a connection to the leader of its shard, if there is one. */
     void seek(Connection connection) {
         NodeId leader = leaders.leader(connection.shard());
         if (leader == null) {
@@ -72,7 +72,7 @@ final class LeaderLinks {
                         ? new LocalLeaderLink(leader, shards, connection, listener)
                         : new RemoteLeaderLink(peers, leader, connection, newNumber());
         waiting.remove(connection);
-        connections.tie(connection, link);
+        connections.bind(connection, link);
         boolean told = connection.isAttached() ? reattach(connection, link) : link.attach();
         if (!told) {
             lose(connection);
@@ -113,7 +113,7 @@ final class LeaderLinks {
         }
     }
 
-    /** Tells the leader, if there is one; what is not taken costs the tie. */
+    /** Tells the leader, if there is one; what is not taken costs the link. */
     void send(Connection connection, SessionCommand command) {
         LeaderLink link = connection.link;
         if (link != null && !link.send(command)) {
@@ -139,18 +139,18 @@ final class LeaderLinks {
         }
     }
 
-    /** The tie leads nowhere: another one is sought. */
+    /** The link leads nowhere: another one is sought. */
     void lose(Connection connection) {
-        untie(connection);
+        unbind(connection);
         await(connection);
     }
 
-    void untie(Connection connection) {
+    void unbind(Connection connection) {
         LeaderLink link = connection.link;
         if (link == null) {
             return;
         }
-        connections.untie(connection);
+        connections.unbind(connection);
         Attached answer = link.end();
         if (answer != null && !connection.isAttached()) {
             connections.attached(connection, answer); // told so, though not yet this loop
@@ -159,7 +159,7 @@ final class LeaderLinks {
 
     /** No leader has to hear of the connection any more. */
     void forget(Connection connection) {
-        untie(connection);
+        unbind(connection);
         waiting.remove(connection);
         connections.remove(connection);
         connection.stopWaiting();
@@ -168,7 +168,7 @@ final class LeaderLinks {
     /** The connections of a shard go to its next leader, or wait for it. */
     void leaderChanged(int shard, @Nullable NodeId leader) {
         for (Connection connection : connections.ofShard(shard)) {
-            untie(connection);
+            unbind(connection);
             if (leader == null) {
                 await(connection);
             } else {
@@ -177,7 +177,7 @@ final class LeaderLinks {
         }
     }
 
-    /** Has all connections of a shard tied to its leader; false if one that is in could not be. */
+    /** Has all connections of a shard bound to its leader; false if one that is in could not be. */
     boolean announceAll(int shard) {
         boolean all = true;
         for (Connection connection : connections.ofShard(shard)) {
@@ -190,7 +190,7 @@ final class LeaderLinks {
     }
 
     void left(NodeId node) {
-        connections.tiedTo(node).forEach(this::lose);
+        connections.boundTo(node).forEach(this::lose);
     }
 
     private void await(Connection connection) {

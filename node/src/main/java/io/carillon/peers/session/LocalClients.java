@@ -17,9 +17,9 @@ import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Flow;
 import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
-import io.carillon.shard.AttachRequest;
-import io.carillon.shard.Attached;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +34,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
     private final LeaderLinks links;
 
     /**
-     * @param firstNumber from where on connections and ties are numbered; so far from that of any
+     * @param firstNumber from where on connections and links are numbered; so far from that of any
      *     other start of a node that no number is given twice
      */
     LocalClients(
@@ -63,7 +63,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
     }
 
     private void giveUp(Connection connection) {
-        links.untie(connection);
+        links.unbind(connection);
         if (!connection.isAttached()) {
             links.forget(connection);
             connection
@@ -108,7 +108,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
     // What leaders say.
 
     void received(NodeId from, SessionMessage.ToConnection answer) {
-        Connection connection = connections.tied(from, answer.connection());
+        Connection connection = connections.bound(from, answer.connection());
         if (connection == null) {
             receivedTooLate(from, answer);
             return;
@@ -144,7 +144,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
             }
             case Close close -> {
                 // Or it says itself how it ended, once it knows whom to tell.
-                if (!connections.wasTied(close.connection())) {
+                if (!connections.wasBound(close.connection())) {
                     peers.tell(from, new Command(close.connection(), new Detach(false, -1)));
                 }
             }
@@ -154,11 +154,11 @@ final class LocalClients implements LocalLeaderLink.Listener {
 
     @Override
     @AnyThread
-    public void attached(LocalLeaderLink tie, Attached attached) {
+    public void attached(LocalLeaderLink leaderLink, Attached attached) {
         loop.execute(
                 () -> {
-                    Connection connection = tie.connection();
-                    if (isCurrent(tie)) {
+                    Connection connection = leaderLink.connection();
+                    if (isCurrent(leaderLink)) {
                         connections.attached(connection, attached);
                     }
                 });
@@ -166,11 +166,11 @@ final class LocalClients implements LocalLeaderLink.Listener {
 
     @Override
     @AnyThread
-    public void refused(LocalLeaderLink tie, ReasonCode reason, String cause) {
+    public void refused(LocalLeaderLink leaderLink, ReasonCode reason, String cause) {
         loop.execute(
                 () -> {
-                    Connection connection = tie.connection();
-                    if (isCurrent(tie)) {
+                    Connection connection = leaderLink.connection();
+                    if (isCurrent(leaderLink)) {
                         refused(connection, reason, cause);
                     }
                 });
@@ -178,17 +178,17 @@ final class LocalClients implements LocalLeaderLink.Listener {
 
     @Override
     @AnyThread
-    public void detached(LocalLeaderLink tie) {
+    public void detached(LocalLeaderLink leaderLink) {
         loop.execute(
                 () -> {
-                    if (isCurrent(tie)) {
-                        links.forget(tie.connection());
+                    if (isCurrent(leaderLink)) {
+                        links.forget(leaderLink.connection());
                     }
                 });
     }
 
-    private static boolean isCurrent(LocalLeaderLink tie) {
-        return tie.equals(tie.connection().link);
+    private static boolean isCurrent(LocalLeaderLink leaderLink) {
+        return leaderLink.equals(leaderLink.connection().link);
     }
 
     private void refused(Connection connection, ReasonCode reason, String cause) {

@@ -5,31 +5,31 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.SessionCommand;
-import io.carillon.shard.AttachRequest;
-import io.carillon.shard.Attached;
-import io.carillon.shard.ClientChannel;
-import io.carillon.shard.ReattachRequest;
-import io.carillon.shard.Receipt;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.ReattachRequest;
+import io.carillon.shard.api.Receipt;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A tie to a shard that this node leads. What the shard sends goes straight to the connection, and
+ * A link to a shard that this node leads. What the shard sends goes straight to the connection, and
  * not by the cluster loop; so its end is a matter of two threads, and guarded by a lock that hardly
  * ever waits.
  */
 final class LocalLeaderLink implements LeaderLink, ClientChannel {
 
-    /** Hears of what changes the tie. Any thread. */
+    /** Hears of what changes the link. Any thread. */
     interface Listener {
         /** The client is in: said before the connection hears of it. */
-        void attached(LocalLeaderLink tie, Attached attached);
+        void attached(LocalLeaderLink leaderLink, Attached attached);
 
-        void refused(LocalLeaderLink tie, ReasonCode reason, String cause);
+        void refused(LocalLeaderLink leaderLink, ReasonCode reason, String cause);
 
         /** That the connection has ended is durable. */
-        void detached(LocalLeaderLink tie);
+        void detached(LocalLeaderLink leaderLink);
     }
 
     private final NodeId self;
@@ -61,7 +61,7 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
 
     @Override
     public boolean attach() {
-        shards.attach(connection.request().by(connection.caller(), this));
+        shards.attach(connection.request().withCaller(connection.caller(), this));
         return true;
     }
 

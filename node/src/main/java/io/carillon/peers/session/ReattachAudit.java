@@ -3,9 +3,9 @@ package io.carillon.peers.session;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
 import io.carillon.peers.Peers;
-import io.carillon.peers.SessionMessage.AskStanding;
-import io.carillon.peers.SessionMessage.Inquiry;
-import io.carillon.peers.SessionMessage.Standing;
+import io.carillon.peers.SessionMessage.Audit;
+import io.carillon.peers.SessionMessage.AuditDone;
+import io.carillon.peers.SessionMessage.AuditRequest;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.shard.Shards;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a node that others may have given up knows which of its connections are in still: it
+ * Finds out which connections are still attached after other nodes may have given this one up: it
  * announces them to the leader of each shard, and the leader answers behind its word to those whose
  * client id was taken over meanwhile. Both sides of it; on the cluster loop. Bounded by the shards.
  */
@@ -90,7 +90,7 @@ final class ReattachAudit {
             open.put(shard, Asked.NOBODY);
             return;
         }
-        AskStanding question = new AskStanding(localClients.newNumber(), shard);
+        AuditRequest question = new AuditRequest(localClients.newNumber(), shard);
         open.put(shard, new Asked(leader, question.call(), 0));
         if (leader.equals(peers.self())) {
             received(leader, question);
@@ -99,11 +99,11 @@ final class ReattachAudit {
         }
     }
 
-    void received(NodeId from, Inquiry message) {
+    void received(NodeId from, Audit message) {
         switch (message) {
-            case AskStanding(long call, int shard) ->
+            case AuditRequest(long call, int shard) ->
                     shards.confirm(shard, () -> loop.execute(() -> answer(from, call, shard)));
-            case Standing(long call, int shard) -> {
+            case AuditDone(long call, int shard) -> {
                 Asked asked = open.get(shard);
                 if (asked != null && asked.call() == call) {
                     open.remove(shard);
@@ -113,7 +113,7 @@ final class ReattachAudit {
     }
 
     private void answer(NodeId to, long call, int shard) {
-        Standing standing = new Standing(call, shard);
+        AuditDone standing = new AuditDone(call, shard);
         if (to.equals(peers.self())) {
             received(to, standing);
         } else {

@@ -3,8 +3,8 @@ package io.carillon.peers.session;
 import io.carillon.cluster.NodeId;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage.AllAnnounced;
-import io.carillon.peers.SessionMessage.CallRoll;
-import io.carillon.peers.SessionMessage.Roll;
+import io.carillon.peers.SessionMessage.ReattachCall;
+import io.carillon.peers.SessionMessage.ReattachRound;
 import io.carillon.peers.ShardLeaders;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How a new leader of a shard knows that it has heard of all connections: it asks every node, and a
+ * Lets a new leader of a shard know that it has heard of all connections: it asks every node, and a
  * node answers behind the last of its own that it has announced. Both sides of it; on the cluster
  * loop. Bounded by the shards: of each the last call counts.
  */
@@ -41,7 +41,7 @@ final class ReattachRounds {
 
     /** Asks this node and the others; the task is run once all have answered or left. */
     void call(int shard, Collection<NodeId> others, Runnable then) {
-        CallRoll call = new CallRoll(localClients.newNumber(), shard);
+        ReattachCall call = new ReattachCall(localClients.newNumber(), shard);
         Set<NodeId> missing = new HashSet<>(others);
         missing.add(peers.self());
         asked.put(shard, new Asked(call.call(), missing, then));
@@ -49,9 +49,9 @@ final class ReattachRounds {
         received(peers.self(), call);
     }
 
-    void received(NodeId from, Roll message) {
+    void received(NodeId from, ReattachRound message) {
         switch (message) {
-            case CallRoll(long call, int shard) -> {
+            case ReattachCall(long call, int shard) -> {
                 due.put(shard, new Due(from, call));
                 answer(shard);
             }

@@ -8,9 +8,9 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.SessionMessage;
 import io.carillon.session.SessionCommand;
-import io.carillon.shard.Attached;
-import io.carillon.shard.ClientChannel;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.ClientChannel;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -86,7 +86,9 @@ final class RemoteClientChannel implements ClientChannel {
     @AnyThread
     public void refused(ReasonCode reason, String cause) {
         loop.execute(
-                () -> remoteClients.over(this, new SessionMessage.Refused(number, reason, cause)));
+                () ->
+                        remoteClients.finish(
+                                this, new SessionMessage.Refused(number, reason, cause)));
     }
 
     @Override

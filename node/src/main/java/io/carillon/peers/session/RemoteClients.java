@@ -15,9 +15,9 @@ import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Flow;
 import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
-import io.carillon.shard.AttachRequest;
-import io.carillon.shard.ReattachRequest;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.ReattachRequest;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -57,30 +57,30 @@ final class RemoteClients {
             case Attach attach -> attach(from, attach);
             case Reattach reattach -> reattach(from, reattach);
             case Command(long number, SessionCommand command) -> {
-                RemoteClientChannel guest = known(from, number);
-                if (guest != null) {
-                    execute(guest, command);
+                RemoteClientChannel channel = known(from, number);
+                if (channel != null) {
+                    execute(channel, command);
                 }
             }
         }
     }
 
-    private void execute(RemoteClientChannel guest, SessionCommand command) {
+    private void execute(RemoteClientChannel channel, SessionCommand command) {
         switch (command) {
-            case Flow(boolean congested) -> guest.congested(congested);
+            case Flow(boolean congested) -> channel.congested(congested);
             case Detach _ ->
                     shards.execute(
-                            guest.clientId(),
-                            guest.attachment,
+                            channel.clientId(),
+                            channel.attachment,
                             command,
-                            outcome -> loop.execute(() -> detached(guest, outcome)));
+                            outcome -> loop.execute(() -> detached(channel, outcome)));
             case SubscribeCommand _, Packets _ ->
-                    shards.execute(guest.clientId(), guest.attachment, command);
+                    shards.execute(channel.clientId(), channel.attachment, command);
         }
     }
 
     private void attach(NodeId from, Attach attach) {
-        RemoteClientChannel guest = add(from, attach.connection(), attach.clientId());
+        RemoteClientChannel channel = add(from, attach.connection(), attach.clientId());
         shards.attach(
                 new AttachRequest(
                         attach.clientId(),
@@ -89,13 +89,13 @@ final class RemoteClients {
                         attach.sessionExpirySeconds(),
                         attach.receiveMaximum(),
                         attach.will(),
-                        guest,
+                        channel,
                         attach.caller()));
     }
 
     private void reattach(NodeId from, Reattach reattach) {
-        RemoteClientChannel guest = add(from, reattach.connection(), reattach.clientId());
-        guest.attachment = reattach.attachment();
+        RemoteClientChannel channel = add(from, reattach.connection(), reattach.clientId());
+        channel.attachment = reattach.attachment();
         shards.reattach(
                 new ReattachRequest(
                         reattach.clientId(),
@@ -104,14 +104,14 @@ final class RemoteClients {
                         reattach.durable(),
                         reattach.stored(),
                         reattach.receiveMaximum(),
-                        guest));
+                        channel));
     }
 
     private RemoteClientChannel add(NodeId from, long number, String clientId) {
-        RemoteClientChannel guest =
+        RemoteClientChannel channel =
                 new RemoteClientChannel(this, loop, shards, from, number, clientId);
-        byNode.computeIfAbsent(from, _ -> new HashMap<>()).put(number, guest);
-        return guest;
+        byNode.computeIfAbsent(from, _ -> new HashMap<>()).put(number, channel);
+        return channel;
     }
 
     private @Nullable RemoteClientChannel find(NodeId node, long number) {
@@ -120,11 +120,11 @@ final class RemoteClients {
 
     /** Who says that; if nobody, its node is told that the connection has to announce itself. */
     private @Nullable RemoteClientChannel known(NodeId from, long number) {
-        RemoteClientChannel guest = find(from, number);
-        if (guest == null) {
+        RemoteClientChannel channel = find(from, number);
+        if (channel == null) {
             peers.tell(from, unknown(number));
         }
-        return guest;
+        return channel;
     }
 
     private static Refused unknown(long number) {
@@ -138,79 +138,83 @@ final class RemoteClients {
         if (lost == null) {
             return List.of();
         }
-        for (RemoteClientChannel guest : lost.values()) {
-            guest.gone = true;
-            broken.remove(guest);
+        for (RemoteClientChannel channel : lost.values()) {
+            channel.gone = true;
+            broken.remove(channel);
         }
         return lost.values();
     }
 
     /** They have gone, without a word, but for those that were announced anew since. */
     void gone(NodeId node, Collection<RemoteClientChannel> lost) {
-        Set<Seat> back = new HashSet<>();
-        byNode.getOrDefault(node, Map.of()).values().forEach(each -> back.add(Seat.of(each)));
-        for (RemoteClientChannel guest : lost) {
-            if (guest.attachment != 0 && !back.contains(Seat.of(guest))) {
-                shards.execute(guest.clientId(), guest.attachment, new Detach(false, -1));
+        Set<AttachmentKey> back = new HashSet<>();
+        byNode.getOrDefault(node, Map.of())
+                .values()
+                .forEach(each -> back.add(AttachmentKey.of(each)));
+        for (RemoteClientChannel channel : lost) {
+            if (channel.attachment != 0 && !back.contains(AttachmentKey.of(channel))) {
+                shards.execute(channel.clientId(), channel.attachment, new Detach(false, -1));
             }
         }
     }
 
     /** What a connection is to its shard, whatever number its node gives it. */
-    private record Seat(String clientId, long attachment) {
-        static Seat of(RemoteClientChannel guest) {
-            return new Seat(guest.clientId(), guest.attachment);
+    private record AttachmentKey(String clientId, long attachment) {
+        static AttachmentKey of(RemoteClientChannel channel) {
+            return new AttachmentKey(channel.clientId(), channel.attachment);
         }
     }
 
-    // What shards say; see RemoteOutlet.
+    // What shards say; see RemoteClientChannel.
 
-    void attached(RemoteClientChannel guest, long attachment, boolean present, boolean durable) {
-        guest.attachment = attachment;
-        if (guest.gone) {
+    void attached(RemoteClientChannel channel, long attachment, boolean present, boolean durable) {
+        channel.attachment = attachment;
+        if (channel.gone) {
             // The client never heard of it: its will is not published.
-            shards.execute(guest.clientId(), attachment, new Detach(true, -1));
+            shards.execute(channel.clientId(), attachment, new Detach(true, -1));
         } else {
-            tell(guest, new SessionMessage.Attached(guest.number(), attachment, present, durable));
+            tell(
+                    channel,
+                    new SessionMessage.Attached(channel.number(), attachment, present, durable));
         }
     }
 
-    private void detached(RemoteClientChannel guest, ReasonCode outcome) {
-        over(
-                guest,
+    private void detached(RemoteClientChannel channel, ReasonCode outcome) {
+        finish(
+                channel,
                 outcome == ReasonCode.USE_ANOTHER_SERVER
-                        ? unknown(guest.number())
-                        : new Detached(guest.number()));
+                        ? unknown(channel.number())
+                        : new Detached(channel.number()));
     }
 
     /** The last that a node hears of a connection under its number. */
-    void over(RemoteClientChannel guest, SessionMessage.ToConnection answer) {
-        if (!guest.gone) {
-            tell(guest, answer);
-            if (!guest.isBroken()) {
-                remove(guest);
+    void finish(RemoteClientChannel channel, SessionMessage.ToConnection answer) {
+        if (!channel.gone) {
+            tell(channel, answer);
+            if (!channel.isBroken()) {
+                remove(channel);
             }
         }
     }
 
-    void tell(RemoteClientChannel guest, SessionMessage.ToConnection message) {
-        if (guest.gone || guest.isBroken() || peers.tell(guest.node(), message)) {
+    void tell(RemoteClientChannel channel, SessionMessage.ToConnection message) {
+        if (channel.gone || channel.isBroken() || peers.tell(channel.node(), message)) {
             return;
         }
-        guest.breakOff();
-        broken.add(guest);
+        channel.breakOff();
+        broken.add(channel);
         retryLater();
     }
 
-    /** The connections of broken ties announce themselves again, once their node can be told. */
+    /** The connections of broken links announce themselves again, once their node can be told. */
     private void retry() {
         retrying = false;
-        for (RemoteClientChannel guest : List.copyOf(broken)) {
-            if (!peers.tell(guest.node(), unknown(guest.number()))) {
+        for (RemoteClientChannel channel : List.copyOf(broken)) {
+            if (!peers.tell(channel.node(), unknown(channel.number()))) {
                 retryLater();
                 return;
             }
-            remove(guest);
+            remove(channel);
         }
     }
 
@@ -221,14 +225,14 @@ final class RemoteClients {
         }
     }
 
-    private void remove(RemoteClientChannel guest) {
-        guest.gone = true;
-        broken.remove(guest);
-        Map<Long, RemoteClientChannel> ofNode = byNode.get(guest.node());
+    private void remove(RemoteClientChannel channel) {
+        channel.gone = true;
+        broken.remove(channel);
+        Map<Long, RemoteClientChannel> ofNode = byNode.get(channel.node());
         if (ofNode != null) {
-            ofNode.remove(guest.number());
+            ofNode.remove(channel.number());
             if (ofNode.isEmpty()) {
-                byNode.remove(guest.node());
+                byNode.remove(channel.node());
             }
         }
     }

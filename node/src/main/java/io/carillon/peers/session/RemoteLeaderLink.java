@@ -4,11 +4,11 @@ import io.carillon.cluster.NodeId;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage;
 import io.carillon.session.SessionCommand;
-import io.carillon.shard.AttachRequest;
-import io.carillon.shard.Attached;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
 import org.jspecify.annotations.Nullable;
 
-/** A tie to another node, under a number of its own. */
+/** A link to another node, under a number of its own. */
 final class RemoteLeaderLink implements LeaderLink {
     private final Peers peers;
     private final NodeId leader;
@@ -65,7 +65,7 @@ final class RemoteLeaderLink implements LeaderLink {
         return tell(new SessionMessage.Command(number, command));
     }
 
-    /** Answers are taken from the current tie only: there is nothing to end. */
+    /** Answers are taken from the current link only: there is nothing to end. */
     @Override
     public @Nullable Attached end() {
         return null;

@@ -11,7 +11,7 @@ import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Logins;
-import io.carillon.config.JwtConfig;
+import io.carillon.config.auth.JwtConfig;
 import io.carillon.testing.TokenIssuer;
 import java.io.IOException;
 import java.io.UncheckedIOException;

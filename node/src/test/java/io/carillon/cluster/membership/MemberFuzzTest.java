@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever somebody says who wants to be a member, before anything is known of him. */
+/** Any bytes from a stranger that wants to be a member. */
 class MemberFuzzTest {
 
     static Stream<Arguments> greetings() throws IOException {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.config.BindAddress;
+import io.carillon.config.schema.BindAddress;
 import io.carillon.metrics.Readiness;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -68,7 +68,7 @@ final class DtlsListenerTest {
         }
     }
 
-    /** Whoever can't be reached where he says gets less than he sends, and is forgotten. */
+    /** A client that can't be reached at its address gets less than it sends, and is forgotten. */
     @Test
     void aCookieIsGoodForItsAddressOnly() throws Exception {
         try (ListenersUnderTest open = open();

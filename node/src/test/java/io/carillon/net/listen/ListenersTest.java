@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.net.listen.channel.ListenException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Listeners without TLS: opening, the errors of opening, and the limit of connections. */
-final class ListenersTest {
+public final class ListenersTest {
 
     @Test
     void anyFreePortIsReportedAndServed() throws Exception {
@@ -150,7 +151,7 @@ final class ListenersTest {
         }
     }
 
-    static void assertEchoes(Socket client) throws IOException {
+    public static void assertEchoes(Socket client) throws IOException {
         byte[] sent = "hello".getBytes(US_ASCII);
         client.getOutputStream().write(sent);
         assertArrayEquals(sent, client.getInputStream().readNBytes(sent.length));

@@ -4,7 +4,12 @@ import io.carillon.address.AddressGroups;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
-import io.carillon.config.MqttKeys;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.net.listen.channel.CertificateRevoked;
+import io.carillon.net.listen.channel.ClientCertificate;
+import io.carillon.net.listen.channel.ListenCounts;
+import io.carillon.net.listen.channel.ListenException;
+import io.carillon.net.listen.channel.ListenLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -25,7 +30,7 @@ import java.util.concurrent.LinkedBlockingQueue;
  * Listeners as settings say, any free port each, on two loops of their own; a client gets back
  * whatever it sends.
  */
-final class ListenersUnderTest implements AutoCloseable {
+public final class ListenersUnderTest implements AutoCloseable {
     /**
      * Sends back what comes; the text {@code bye} ends the connection, and so does a certificate
      * that is revoked.
@@ -64,9 +69,10 @@ final class ListenersUnderTest implements AutoCloseable {
     static final int DATAGRAM_BYTES_MAX = 1_200;
     private static final int SOCKET_TIMEOUT_MILLIS = 10_000;
 
-    final BlockingQueue<Optional<X509Certificate>> certificates = new LinkedBlockingQueue<>();
-    final ListenCounts counts = new ListenCounts();
-    final Listeners listeners;
+    public final BlockingQueue<Optional<X509Certificate>> certificates =
+            new LinkedBlockingQueue<>();
+    public final ListenCounts counts = new ListenCounts();
+    public final Listeners listeners;
     private final IoLoops loops;
 
     private ListenersUnderTest(IoLoops loops, List<String> settings)
@@ -89,7 +95,8 @@ final class ListenersUnderTest implements AutoCloseable {
     }
 
     /** Opens listeners by settings such as {@code listeners.a.type=ws}. */
-    static ListenersUnderTest open(String... settings) throws ListenException, ConfigException {
+    public static ListenersUnderTest open(String... settings)
+            throws ListenException, ConfigException {
         return new ListenersUnderTest(IoLoops.start(2), List.of(settings));
     }
 
@@ -110,7 +117,7 @@ final class ListenersUnderTest implements AutoCloseable {
                 DATAGRAM_BYTES_MAX);
     }
 
-    static CarillonConfig config(List<String> settings) throws ConfigException {
+    public static CarillonConfig config(List<String> settings) throws ConfigException {
         return new ConfigReader(Map.of(), "test").read(Optional.empty(), settings).config();
     }
 
@@ -132,7 +139,7 @@ final class ListenersUnderTest implements AutoCloseable {
     }
 
     /** A connection to a listener, whose reads end after ten seconds. */
-    Socket connect(String name) throws IOException {
+    public Socket connect(String name) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), address(name).getPort());
         socket.setSoTimeout(SOCKET_TIMEOUT_MILLIS);
         return socket;

@@ -13,11 +13,11 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** An authority with a server's certificate and clients' ones, as files in a folder. */
-final class TestPki {
-    final X509Bundle authority;
+public final class TestPki {
+    public final X509Bundle authority;
     final Path folder;
 
-    TestPki(Path folder) throws Exception {
+    public TestPki(Path folder) throws Exception {
         this.folder = folder;
         this.authority =
                 new CertificateBuilder()
@@ -30,7 +30,7 @@ final class TestPki {
     }
 
     /** A certificate for 127.0.0.1, ready to be signed. */
-    static CertificateBuilder server() {
+    public static CertificateBuilder server() {
         return new CertificateBuilder()
                 .ecp256()
                 .subject("CN=127.0.0.1")
@@ -40,7 +40,7 @@ final class TestPki {
     }
 
     /** A client's certificate that the authority signed. */
-    X509Bundle client(String commonName) throws Exception {
+    public X509Bundle client(String commonName) throws Exception {
         return new CertificateBuilder()
                 .ecp256()
                 .subject("CN=" + commonName + ",O=Test")
@@ -50,13 +50,13 @@ final class TestPki {
     }
 
     /** Writes NAME.pem and NAME.key. */
-    void write(String name, X509Bundle bundle) throws IOException {
+    public void write(String name, X509Bundle bundle) throws IOException {
         Files.writeString(folder.resolve(name + ".pem"), bundle.getCertificatePathPEM());
         Files.writeString(folder.resolve(name + ".key"), bundle.getPrivateKeyPEM());
     }
 
     /** The settings of a TLS listener with the server's certificate, and more. */
-    String[] listener(String name, String type, String... more) {
+    public String[] listener(String name, String type, String... more) {
         String tls = "listeners." + name + ".tls.";
         String[] all = new String[more.length + 2];
         all[0] = tls + "certificate=" + folder.resolve("server.pem");
@@ -66,7 +66,7 @@ final class TestPki {
     }
 
     /** The JDK's TLS as a client that trusts the authority. */
-    SSLContext clientContext(@Nullable X509Bundle client) throws Exception {
+    public SSLContext clientContext(@Nullable X509Bundle client) throws Exception {
         return context("TLS", client);
     }
 

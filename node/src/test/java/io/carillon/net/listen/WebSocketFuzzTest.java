@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.net.listen.websocket.WebSocketGate;
 import io.carillon.testing.Cost;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

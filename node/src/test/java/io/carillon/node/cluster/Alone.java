@@ -5,14 +5,14 @@ import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.lease.Lease;
 import io.carillon.cluster.lease.LeaseTerms;
-import io.carillon.cluster.lease.Standing;
+import io.carillon.cluster.lease.PeerStatus;
 import io.carillon.cluster.lease.View;
 import io.carillon.loop.Loop;
 import io.carillon.loop.ManualClock;
 import java.util.Map;
 
 /** A cluster of one: its lease ends when its process stands still. */
-final class Alone implements Standing {
+final class Alone implements PeerStatus {
     private static final NodeId SELF = new NodeId("n0");
 
     /** One that is not held before it is resumed. */

@@ -19,6 +19,7 @@ import io.carillon.cluster.membership.MemberSettings;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.config.ConfigReader;
 import io.carillon.loop.ThreadLoop;
+import io.carillon.node.cluster.messaging.LookupPages;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.InstantSource;

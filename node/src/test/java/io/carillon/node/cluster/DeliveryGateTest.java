@@ -6,6 +6,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.lease.Lease;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
+import io.carillon.node.cluster.lease.DeliveryGate;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +28,7 @@ class DeliveryGateTest {
                 () -> {
                     Lease lease = Alone.lease(loop, clock);
                     leases.add(lease);
-                    deliveryGate.by(lease);
+                    deliveryGate.setLease(lease);
                 });
     }
 

@@ -16,10 +16,11 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.shard.DeliveryLoop;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.SharedSelection;
+import io.carillon.node.cluster.lease.PublishGate;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
@@ -41,9 +42,10 @@ class PublishGateTest {
     private final List<String> answered = new ArrayList<>();
     private final TopicTrie trie = new TopicTrie();
     private final Subscriber subscriber = new Online(0, "one");
-    private final DeliveryLoop lane = (publication, _, _) -> handedOut.add(text(publication));
+    private final DeliveryLoop deliveryLoop =
+            (publication, _, _) -> handedOut.add(text(publication));
     private final PublishGate publishGate =
-            new PublishGate(loop, new Router(trie, List.of(lane), new Nowhere()), 64 << 20);
+            new PublishGate(loop, new Router(trie, List.of(deliveryLoop), new Nowhere()), 64 << 20);
     private final List<Lease> leases = new ArrayList<>();
 
     /** All subscribers are at an event loop. */
@@ -59,9 +61,9 @@ class PublishGateTest {
         }
 
         @Override
-        public void handOut(
+        public void deliver(
                 Publication publication,
-                LoopTargets[] lanes,
+                LoopTargets[] deliveryLoops,
                 List<Target> members,
                 List<SharedSelection.One> chosen,
                 @Nullable PublishReceipt receipt) {
@@ -78,7 +80,7 @@ class PublishGateTest {
                 () -> {
                     Lease lease = Alone.lease(loop, clock);
                     leases.add(lease);
-                    publishGate.by(lease);
+                    publishGate.setLease(lease);
                 });
         loop.runUntilIdle();
     }
@@ -160,7 +162,7 @@ class PublishGateTest {
                     }
 
                     @Override
-                    public boolean stands() {
+                    public boolean isCurrent() {
                         return !left[0];
                     }
                 };
@@ -232,7 +234,7 @@ class PublishGateTest {
         }
 
         @Override
-        public boolean stands() {
+        public boolean isCurrent() {
             return !over;
         }
     }
@@ -249,7 +251,7 @@ class PublishGateTest {
         return new String(publication.message().payload(), StandardCharsets.UTF_8);
     }
 
-    private record Online(int lane, String clientId) implements Subscriber {
+    private record Online(int deliveryLoop, String clientId) implements Subscriber {
         @Override
         public boolean online() {
             return true;

@@ -6,7 +6,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.PublishSequence;
-import io.carillon.shard.Publication;
+import io.carillon.shard.api.Publication;
 import io.carillon.topic.Targets;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class DeduplicatingLoopTest {
     private final List<String> got = new ArrayList<>();
-    private final DeduplicatingLoop lane =
+    private final DeduplicatingLoop deliveryLoop =
             new DeduplicatingLoop(
                     (publication, _, _) ->
                             got.add(
@@ -53,7 +53,7 @@ final class DeduplicatingLoopTest {
 
     private void handOut(String payload, @Nullable PublishSequence sequence) {
         Message message = Message.of(Topic.of("t"), payload.getBytes(StandardCharsets.UTF_8));
-        lane.handOut(
+        deliveryLoop.deliver(
                 new Publication(message, QoS.EXACTLY_ONCE, false, "p", 1, sequence),
                 Targets.NONE,
                 null);

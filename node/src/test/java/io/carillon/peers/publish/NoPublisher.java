@@ -2,10 +2,10 @@ package io.carillon.peers.publish;
 
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.ShardRouter;
-import io.carillon.shard.SharedSelection;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.SharedSelection;
 
 /**
  * A router that nobody needs: who is asked for another member of a shared subscription is asked for

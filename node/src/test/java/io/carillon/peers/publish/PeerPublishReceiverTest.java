@@ -19,14 +19,14 @@ import io.carillon.peers.PeerMessage.Stored;
 import io.carillon.peers.Peers;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.QueueLimits;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Rights;
-import io.carillon.shard.RouteAnnouncer;
-import io.carillon.shard.ShardMessage.Purpose;
-import io.carillon.shard.ShardMetrics;
-import io.carillon.shard.ShardSettings;
 import io.carillon.shard.Shards;
-import io.carillon.shard.Spaces;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.memory.MemoryStore;
 import io.carillon.topic.DeliveryLoops;
@@ -76,13 +76,13 @@ final class PeerPublishReceiverTest {
             };
 
     private PeerPublishReceiver receiver() {
-        DeliveryLoops lanes = new DeliveryLoops(1, 1);
-        TopicTrie trie = new TopicTrie(lanes, FilterListener.NONE);
+        DeliveryLoops deliveryLoops = new DeliveryLoops(1, 1);
+        TopicTrie trie = new TopicTrie(deliveryLoops, FilterListener.NONE);
         List<Space> spaces = new ArrayList<>(Spaces.all());
         spaces.add(LocalLog.SPACE);
         MemoryStore store = new MemoryStore(spaces);
         LocalLog<ShardRecord> log =
-                LocalLog.on(
+                LocalLog.create(
                         new ManualLoop("log-0", clock),
                         store,
                         LocalLogSettings.of(new SyncPolicy.LeftToSystem()));
@@ -97,19 +97,20 @@ final class PeerPublishReceiverTest {
                         RouteAnnouncer.NONE,
                         NoPublisher::new,
                         null,
-                        Rights.UNCHANGED,
+                        PublishRights.UNCHANGED,
                         clock,
                         new ShardSettings(
                                 new QueueLimits(10, 1 << 20, false, 10), true, 10, 10, 1 << 20, 10),
                         new ShardMetrics());
         return new PeerPublishReceiver(
                 loop,
-                lanes,
+                deliveryLoops,
                 trie,
                 List.of(),
                 shards,
                 peers,
-                new MembersHere(trie, List.of(), NoPublisher::new, new SharedDeduplication(), -7),
+                new LocalSharedMembers(
+                        trie, List.of(), NoPublisher::new, new SharedDeduplication(), -7),
                 _ -> {},
                 (_, _, task, _) -> task.run());
     }

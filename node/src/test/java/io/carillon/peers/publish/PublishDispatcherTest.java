@@ -28,16 +28,16 @@ import io.carillon.record.SelectedMember;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.DropRecord;
 import io.carillon.session.QueueLimits;
-import io.carillon.shard.Publication;
-import io.carillon.shard.Receipt;
-import io.carillon.shard.Rights;
-import io.carillon.shard.RouteAnnouncer;
-import io.carillon.shard.ShardMessage.Purpose;
-import io.carillon.shard.ShardMetrics;
-import io.carillon.shard.ShardSettings;
 import io.carillon.shard.Shards;
-import io.carillon.shard.SharedSelection;
-import io.carillon.shard.Spaces;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.memory.MemoryStore;
 import io.carillon.topic.DeliveryLoops;
@@ -71,9 +71,9 @@ final class PublishDispatcherTest {
     private final FakePeers peers = new FakePeers();
     private final FakeLeaders leaders = new FakeLeaders();
     private final List<ReasonCode> outcomes = new ArrayList<>();
-    private final DeliveryLoops lanes = new DeliveryLoops(1, 1);
+    private final DeliveryLoops deliveryLoops = new DeliveryLoops(1, 1);
     private final Starts starts = new Starts();
-    private final TopicTrie trie = new TopicTrie(lanes, FilterListener.NONE);
+    private final TopicTrie trie = new TopicTrie(deliveryLoops, FilterListener.NONE);
     private PublishDispatcher dispatcher;
 
     /** What is told to other nodes. */
@@ -147,7 +147,8 @@ final class PublishDispatcherTest {
         spaces.add(LocalLog.SPACE);
         MemoryStore store = new MemoryStore(spaces);
         LocalLog<ShardRecord> log =
-                LocalLog.on(committer, store, LocalLogSettings.of(new SyncPolicy.LeftToSystem()));
+                LocalLog.create(
+                        committer, store, LocalLogSettings.of(new SyncPolicy.LeftToSystem()));
         Shards shards =
                 Shards.of(
                         1,
@@ -159,7 +160,7 @@ final class PublishDispatcherTest {
                         RouteAnnouncer.NONE,
                         NoPublisher::new,
                         null,
-                        Rights.UNCHANGED,
+                        PublishRights.UNCHANGED,
                         clock,
                         new ShardSettings(
                                 new QueueLimits(10, 1 << 20, false, 10), true, 10, 10, 1 << 20, 10),
@@ -167,13 +168,13 @@ final class PublishDispatcherTest {
         dispatcher =
                 new PublishDispatcher(
                         loop,
-                        lanes,
+                        deliveryLoops,
                         shards,
                         peers,
                         leaders,
                         NoPublisher::new,
                         starts,
-                        new MembersHere(
+                        new LocalSharedMembers(
                                 trie,
                                 List.of(),
                                 NoPublisher::new,
@@ -405,7 +406,7 @@ final class PublishDispatcherTest {
 
     private void chosen(String payload, SelectedMember selected) {
         PublishReceipt receipt = new PublishReceipt(outcomes::add);
-        dispatcher.handOut(
+        dispatcher.deliver(
                 publication(QoS.EXACTLY_ONCE, payload, false),
                 new LoopTargets[0],
                 List.of(),
@@ -446,14 +447,14 @@ final class PublishDispatcherTest {
         }
 
         @Override
-        public boolean stands() {
+        public boolean isCurrent() {
             return stands.get();
         }
     }
 
     /** A transient subscriber is at that node. */
     private void wantAt(NodeId node) {
-        trie.route(new PeerNode(lanes, 0, node), TopicFilter.of("t"));
+        trie.route(new PeerNode(deliveryLoops, 0, node), TopicFilter.of("t"));
     }
 
     private void publish(QoS qos, String payload) {
@@ -470,8 +471,8 @@ final class PublishDispatcherTest {
         if (retain) {
             dispatcher.retain(publication, receipt);
         } else {
-            LoopTargets[] match = trie.match(Topic.of("t")).lanes();
-            dispatcher.handOut(publication, match, List.of(), List.of(), receipt);
+            LoopTargets[] match = trie.match(Topic.of("t")).deliveryLoops();
+            dispatcher.deliver(publication, match, List.of(), List.of(), receipt);
         }
         if (receipt != null) {
             receipt.seal();

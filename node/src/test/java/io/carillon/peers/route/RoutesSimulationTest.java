@@ -216,11 +216,11 @@ class RoutesSimulationTest {
     private void check() {
         for (TestNode node : cluster.nodes) {
             for (String topic : TOPICS) {
-                Set<Integer> lanes = new HashSet<>();
+                Set<Integer> deliveryLoops = new HashSet<>();
                 Set<String> here = new HashSet<>();
-                for (LoopTargets lane : node.match(topic).lanes()) {
-                    lanes.add(lane.lane());
-                    lane.targets().forEach(each -> here.add(each.subscriber().clientId()));
+                for (LoopTargets deliveryLoop : node.match(topic).deliveryLoops()) {
+                    deliveryLoops.add(deliveryLoop.deliveryLoop());
+                    deliveryLoop.targets().forEach(each -> here.add(each.subscriber().clientId()));
                 }
                 for (Acked each : acked) {
                     if (each.filter.equals(GROUP)) {
@@ -230,7 +230,9 @@ class RoutesSimulationTest {
                         assertNotNull(groups[0].pick(null), each + " from " + node.id);
                     } else if (matches(each.filter, topic)) {
                         found++;
-                        assertTrue(isFound(each, node, lanes, here), each + " from " + node.id);
+                        assertTrue(
+                                isFound(each, node, deliveryLoops, here),
+                                each + " from " + node.id);
                     }
                 }
             }
@@ -239,9 +241,10 @@ class RoutesSimulationTest {
 
     /** A session is in the match, or its stand-in is. */
     private static boolean isFound(
-            Acked each, TestNode from, Set<Integer> lanes, Set<String> here) {
+            Acked each, TestNode from, Set<Integer> deliveryLoops, Set<String> here) {
         if (each.shard >= 0) {
-            return here.contains(each.client) || lanes.contains(LANES.farLane(each.shard));
+            return here.contains(each.client)
+                    || deliveryLoops.contains(LANES.remoteShardLoop(each.shard));
         }
         return here.contains(from == each.node ? each.client : "node " + each.node.id);
     }

@@ -166,8 +166,8 @@ class RoutesTest {
         a.subscribe("a");
         b.subscribe("b");
         cluster.settle();
-        int lane = c.match("a").lanes()[0].lane();
-        assertEquals(DeliveryLoops.Kind.PEER, TestCluster.LANES.kind(lane));
+        int deliveryLoop = c.match("a").deliveryLoops()[0].deliveryLoop();
+        assertEquals(DeliveryLoops.Kind.PEER, TestCluster.LANES.kind(deliveryLoop));
         cluster.down(a);
         c.loop.execute(() -> c.routes.nodeGone(a.id));
         cluster.settle();
@@ -253,7 +253,7 @@ class RoutesTest {
         c.shardLoop.execute(() -> shard.remove("emil", group));
         cluster.settle();
         assertEquals(0, b.match("jobs").groups().length);
-        assertFalse(b.reaches("jobs", TestCluster.LANES.farLane(1)));
+        assertFalse(b.reaches("jobs", TestCluster.LANES.remoteShardLoop(1)));
     }
 
     private void online(TestSession member, String group, boolean online) {

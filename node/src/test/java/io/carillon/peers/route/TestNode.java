@@ -76,16 +76,16 @@ final class TestNode {
     /** Whom a message goes to, as text. */
     List<String> receivers(String topic) {
         List<String> receivers = new ArrayList<>();
-        for (LoopTargets lane : match(topic).lanes()) {
-            lane.targets().forEach(target -> receivers.add(target.subscriber().clientId()));
+        for (LoopTargets deliveryLoop : match(topic).deliveryLoops()) {
+            deliveryLoop.targets().forEach(target -> receivers.add(target.subscriber().clientId()));
         }
         receivers.sort(null);
         return receivers;
     }
 
-    boolean reaches(String topic, int lane) {
-        for (LoopTargets each : match(topic).lanes()) {
-            if (each.lane() == lane) {
+    boolean reaches(String topic, int deliveryLoop) {
+        for (LoopTargets each : match(topic).deliveryLoops()) {
+            if (each.deliveryLoop() == deliveryLoop) {
                 return true;
             }
         }

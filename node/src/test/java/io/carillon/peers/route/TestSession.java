@@ -8,12 +8,12 @@ import io.carillon.topic.Subscriber;
 
 /** A session, as the trie sees it; connected until told otherwise. */
 final class TestSession implements Subscriber {
-    private final int lane;
+    private final int deliveryLoop;
     private final String clientId;
     private volatile boolean online = true;
 
-    TestSession(int lane, String clientId) {
-        this.lane = lane;
+    TestSession(int deliveryLoop, String clientId) {
+        this.deliveryLoop = deliveryLoop;
         this.clientId = clientId;
     }
 
@@ -27,8 +27,8 @@ final class TestSession implements Subscriber {
     }
 
     @Override
-    public int lane() {
-        return lane;
+    public int deliveryLoop() {
+        return deliveryLoop;
     }
 
     @Override

@@ -112,6 +112,6 @@ final class TestShard {
         return sessions.keySet().stream()
                 .filter(each -> each.clientId().equals(client))
                 .findAny()
-                .orElseGet(() -> new TestSession(TestNode.LANES.shardLane(number), client));
+                .orElseGet(() -> new TestSession(TestNode.LANES.shardLoop(number), client));
     }
 }

@@ -16,7 +16,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.peers.session.TestConnection.Options;
-import io.carillon.shard.Publication;
+import io.carillon.shard.api.Publication;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,11 +11,11 @@ import io.carillon.peers.SessionMessage;
 import io.carillon.peers.ShardLeaders;
 import io.carillon.peers.UnreadableMessage;
 import io.carillon.session.QueueLimits;
-import io.carillon.shard.Rights;
-import io.carillon.shard.RouteAnnouncer;
-import io.carillon.shard.ShardMetrics;
-import io.carillon.shard.ShardSettings;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardSettings;
 import io.carillon.topic.TopicTrie;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ final class TestNode {
                         new Members(),
                         () -> dispatch,
                         null,
-                        Rights.UNCHANGED,
+                        PublishRights.UNCHANGED,
                         clock,
                         settings,
                         metrics);
@@ -181,8 +181,8 @@ final class TestNode {
         }
 
         @Override
-        public void callRoll(int shard, Runnable task) {
-            cluster.execute(() -> sessions.callRoll(shard, others(), task));
+        public void awaitReattach(int shard, Runnable task) {
+            cluster.execute(() -> sessions.awaitReattach(shard, others(), task));
         }
 
         private List<NodeId> others() {

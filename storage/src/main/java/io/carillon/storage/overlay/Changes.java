@@ -5,7 +5,7 @@ import io.carillon.storage.Space;
 import java.util.List;
 
 /**
- * What one entry of a log changes, in the order of its recording: made by {@link RecordedBatch},
+ * The changes of one log entry, in the order of their recording: made by {@link RecordedBatch},
  * never changed, so that it can be read through an {@link Overlay} now and written later.
  */
 public final class Changes {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OverlayCursor implements Cursor {
 
-    private enum Standing {
+    private enum Position {
         NOWHERE,
         ON_POINT,
         ON_STORED
@@ -29,7 +29,7 @@ final class OverlayCursor implements Cursor {
     private byte @Nullable [] stored;
 
     private boolean forward = true;
-    private Standing standing = Standing.NOWHERE;
+    private Position standing = Position.NOWHERE;
     private boolean closed;
 
     OverlayCursor(Cursor below, Pending pending) {
@@ -75,7 +75,7 @@ final class OverlayCursor implements Cursor {
     public byte[] value() {
         here();
         byte[] value =
-                standing == Standing.ON_POINT && point != null ? point.getValue().value() : null;
+                standing == Position.ON_POINT && point != null ? point.getValue().value() : null;
         return value == null ? below.value() : value.clone();
     }
 
@@ -94,7 +94,7 @@ final class OverlayCursor implements Cursor {
             forward = onward;
             arrive(onward ? below.seek(here) : below.seekBack(here));
             stepPoint(here);
-        } else if (standing == Standing.ON_POINT) {
+        } else if (standing == Position.ON_POINT) {
             stepPoint(here);
         }
         if (stored != null && Arrays.equals(stored, here)) {
@@ -110,14 +110,14 @@ final class OverlayCursor implements Cursor {
             byte[] storedKey = stored;
             Map.Entry<byte[], Pending.Point> candidate = point;
             if (candidate == null) {
-                return stand(storedKey == null ? Standing.NOWHERE : Standing.ON_STORED);
+                return stand(storedKey == null ? Position.NOWHERE : Position.ON_STORED);
             }
             int order = storedKey == null ? -1 : compare(candidate.getKey(), storedKey);
             if (order > 0) {
-                return stand(Standing.ON_STORED);
+                return stand(Position.ON_STORED);
             }
             if (candidate.getValue().value() != null) {
-                return stand(Standing.ON_POINT);
+                return stand(Position.ON_POINT);
             }
             stepPoint(candidate.getKey());
             if (order == 0) {
@@ -158,9 +158,9 @@ final class OverlayCursor implements Cursor {
         stored = found ? below.key() : null;
     }
 
-    private boolean stand(Standing where) {
+    private boolean stand(Position where) {
         standing = where;
-        return where != Standing.NOWHERE;
+        return where != Position.NOWHERE;
     }
 
     private int compare(byte[] a, byte[] b) {

@@ -1,6 +1,6 @@
 package io.carillon.storage.rocks;
 
-/** What RocksDB tells about itself, as numbers; see {@link RocksStore#read}. */
+/** The statistics that RocksDB reports; see {@link RocksStore#read}. */
 public enum RocksFigure {
     /** Bytes of table files, those that are about to be deleted included. */
     TABLE_BYTES("rocksdb.total-sst-files-size", true),

@@ -9,7 +9,7 @@ import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.text.YamlText;
 import java.util.regex.Pattern;
 
-/** How an answer is written. */
+/** The output format of an answer. */
 public enum Format {
     /** For people. */
     TABLE,

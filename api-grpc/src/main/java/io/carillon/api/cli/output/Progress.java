@@ -1,8 +1,8 @@
 package io.carillon.api.cli.output;
 
 /**
- * How far something is that takes long: a bar on a terminal, a line for each change elsewhere. What
- * is to be done may grow on the way.
+ * Shows the progress of a long operation: a bar on a terminal, a line for each change elsewhere.
+ * What is to be done may grow on the way.
  */
 public final class Progress implements AutoCloseable {
     private static final int WIDTH = 30;

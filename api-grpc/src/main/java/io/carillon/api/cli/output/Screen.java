@@ -3,7 +3,7 @@ package io.carillon.api.cli.output;
 import java.util.Map;
 
 /**
- * What the output goes to.
+ * The terminal, file or pipe that output goes to.
  *
  * @param terminal false for a file or a pipe
  * @param columns that a line has; as many as it needs where there is no terminal

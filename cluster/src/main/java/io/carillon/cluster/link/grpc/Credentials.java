@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How the two ends of a wire prove themselves: not at all, or by certificates from files. */
+/** The TLS credentials of both ends of a connection: not at all, or by certificates from files. */
 final class Credentials {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link.grpc");
     private static final FileTime ABSENT = FileTime.fromMillis(0);

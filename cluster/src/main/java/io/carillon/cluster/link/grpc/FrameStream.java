@@ -1,6 +1,6 @@
 package io.carillon.cluster.link.grpc;
 
-import io.carillon.cluster.link.Frame;
+import io.carillon.cluster.link.frame.Frame;
 import io.grpc.Drainable;
 import io.grpc.KnownLength;
 import java.io.ByteArrayInputStream;

@@ -1,7 +1,7 @@
 package io.carillon.cluster.link.grpc;
 
-import io.carillon.cluster.link.LinkSettings;
-import io.carillon.cluster.link.Wire;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.PeerConnection;
 import io.carillon.loop.Loop;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -14,8 +14,8 @@ import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Opens wires: for each a channel with one connection and one stream, which end together. */
-final class GrpcDialer implements Wire.Dialer {
+/** Opens connections: for each a channel with one connection and one stream, which end together. */
+final class GrpcDialer implements PeerConnection.Dialer {
     private final IoLoop io;
     private final Loop loop;
     private final Credentials credentials;
@@ -29,7 +29,7 @@ final class GrpcDialer implements Wire.Dialer {
     }
 
     @Override
-    public Wire dial(InetSocketAddress address, Wire.Listener listener) {
+    public PeerConnection dial(InetSocketAddress address, PeerConnection.Listener listener) {
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress(address, credentials.channel())
                         .overrideAuthority(LinkMethod.SERVICE)
@@ -44,13 +44,13 @@ final class GrpcDialer implements Wire.Dialer {
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
                                 (int) settings.silenceMillisMax())
                         .build();
-        DialledWire wire = new DialledWire(loop, channel, address.toString(), listener);
-        wire.open();
-        return wire;
+        DialledStream connection = new DialledStream(loop, channel, address.toString(), listener);
+        connection.open();
+        return connection;
     }
 
     @Override
-    public void isDeserted(InetSocketAddress address, Consumer<Boolean> told) {
+    public void probeProcessEnded(InetSocketAddress address, Consumer<Boolean> told) {
         new Bootstrap()
                 .group(io.group())
                 .channel(io.channel())

@@ -1,11 +1,11 @@
 package io.carillon.cluster.link.grpc;
 
-import io.carillon.cluster.link.Frame;
-import io.carillon.cluster.link.LinkIdentity;
-import io.carillon.cluster.link.LinkSettings;
-import io.carillon.cluster.link.PeerHandler;
 import io.carillon.cluster.link.PeerLinks;
-import io.carillon.cluster.link.PeerListener;
+import io.carillon.cluster.link.frame.Frame;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.inbound.PeerHandler;
+import io.carillon.cluster.link.peer.PeerListener;
 import io.carillon.loop.Loop;
 import io.grpc.Server;
 import io.grpc.ServerCallHandler;
@@ -66,7 +66,7 @@ public final class GrpcLinks implements AutoCloseable {
         socket.pipeline().addLast(entrance);
         ServerCallHandler<Frame, Frame> streams =
                 (call, _) ->
-                        AcceptedWire.take(
+                        AcceptedStream.take(
                                 call, loop, links, socket.pipeline()::fireUserEventTriggered);
         this.server =
                 NettyServerBuilder.forAddress(bind, credentials.server())

@@ -1,6 +1,6 @@
 package io.carillon.cluster.link.grpc;
 
-import io.carillon.cluster.link.Frame;
+import io.carillon.cluster.link.frame.Frame;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

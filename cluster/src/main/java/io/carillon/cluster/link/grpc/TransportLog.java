@@ -7,8 +7,9 @@ import java.util.logging.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What gRPC says of connections that never became one: a wrong certificate, or somebody who speaks
- * another protocol. It would print a stack trace for each; this says it in a line, now and then.
+ * Passes on gRPC's log of connections that failed before they stood: a wrong certificate, or
+ * somebody who speaks another protocol. It would print a stack trace for each; this says it in a
+ * line, now and then.
  */
 final class TransportLog extends Handler {
     private static final org.slf4j.Logger LOG =
@@ -48,7 +49,7 @@ final class TransportLog extends Handler {
                 "somebody who dialled cluster.peerBind was not understood ({} more since the last"
                         + " line): {}",
                 unsaid,
-                WireEnd.innermost(cause));
+                StreamEnd.innermost(cause));
         said = true;
         saidNanos = now;
         unsaid = 0;

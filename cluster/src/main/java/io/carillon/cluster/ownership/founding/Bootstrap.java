@@ -16,23 +16,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * One node's part in the founding of its cluster.
  *
- * <p>Three rules, and agreement follows. A node keeps one charter, on disk, and takes no other. A
- * charter is in force once <em>all</em> of its founders have it. Who draws one draws it from the
- * rules and the names alone. So two charters in force would need a founder with two, unless they
- * had no founder in common: which names in the {@link BootstrapRules} exclude, and otherwise the
- * number of nodes that were started.
+ * <p>Three rules, and agreement follows. A node keeps one bootstrap record, on disk, and takes no
+ * other. A bootstrap record is in force once <em>all</em> of its founders have it. Who draws one
+ * draws it from the rules and the names alone. So two bootstrap records in force would need a
+ * founder with two, unless they had no founder in common: which names in the {@link BootstrapRules}
+ * exclude, and otherwise the number of nodes that were started.
  *
  * <p>The price is that all founders have to be there, once. Nobody waits for anybody afterwards.
  *
  * <p>One node may come with data, from when it ran alone: the cluster begins with that. It takes no
- * charter that would hide it.
+ * bootstrap record that would hide it.
  *
  * <p>Nodes tell each other their {@link BootstrapStatus}, and nothing else: each tells all it sees,
  * every second or so and when told to. Decides only; one thread.
  */
 public final class Bootstrap {
     private static final String LOST =
-            "this node founded the cluster, but its data directory lacks the charter: it was"
+            "this node founded the cluster, but its data directory lacks the bootstrap record: it was"
                     + " damaged or restored in part. Remove it whole, so that the node joins anew";
 
     private static final String TO_KEEP_IT =
@@ -46,13 +46,13 @@ public final class Bootstrap {
     /** By name: who is to be seen, this node among them. */
     private final Map<NodeId, NodePlacement> visible = new TreeMap<>();
 
-    /** Of those, who said that it has no charter; bounded by them. */
+    /** Of those, who said that it has no bootstrap record; bounded by them. */
     private final Set<Voter> blank = new HashSet<>();
 
     /** Of those, and this node, who has data from when it ran alone. */
     private final Set<Voter> withData = new TreeSet<>();
 
-    /** The founders known to have this node's charter. */
+    /** The founders known to have this node's bootstrap record. */
     private final Set<Voter> holders = new HashSet<>();
 
     /** What other nodes have that keeps this one waiting; bounded by who is to be seen. */
@@ -166,8 +166,8 @@ public final class Bootstrap {
     }
 
     /**
-     * Draws the charter once all that are to be seen have said that they have none, and enough are;
-     * the first of the founders does. Nobody does while data would be left out.
+     * Draws the bootstrap record once all that are to be seen have said that they have none, and
+     * enough are; the first of the founders does. Nobody does while data would be left out.
      */
     private boolean draw() {
         if (status.bootstrapRecord() != null || refusal != null) {
@@ -196,7 +196,7 @@ public final class Bootstrap {
         return drawn && hold(BootstrapRecord.draw(rules, founders, first), self.voter());
     }
 
-    /** Whether this node's data would be in no shard of that charter's cluster. */
+    /** Whether this node's data would be in no shard of that bootstrap record's cluster. */
     private boolean hides(BootstrapRecord bootstrapRecord) {
         return withData.contains(self.voter()) && !bootstrapRecord.beginsWith(self.voter());
     }
@@ -208,7 +208,7 @@ public final class Bootstrap {
                 + TO_KEEP_IT;
     }
 
-    /** Another node's charter comes to this one, which has none. */
+    /** Another node's bootstrap record comes to this one, which has none. */
     private boolean take(BootstrapRecord theirs, BootstrapStatus other) {
         String mismatch = rules.mismatch(theirs);
         if (other.founded()) {
@@ -242,7 +242,7 @@ public final class Bootstrap {
         return hold(theirs, other.from());
     }
 
-    /** Another node has another charter than this one. */
+    /** Another node has another bootstrap record than this one. */
     private boolean differ(BootstrapRecord mine, BootstrapRecord theirs, BootstrapStatus other) {
         if (status.founded() && other.founded()) {
             complain(
@@ -275,7 +275,7 @@ public final class Bootstrap {
         return true;
     }
 
-    /** Keeps a charter that this node founds. */
+    /** Keeps a bootstrap record that this node founds. */
     private boolean hold(BootstrapRecord bootstrapRecord, Voter from) {
         keep(bootstrapRecord, false);
         holders.add(self.voter());
@@ -310,11 +310,11 @@ public final class Bootstrap {
 
     private void complain(Voter from, String reason) {
         if (isVisible(from)) {
-            complaints.put(from.node(), from.node() + " has a charter: " + reason);
+            complaints.put(from.node(), from.node() + " has a bootstrap record: " + reason);
         }
     }
 
-    /** Who is to be seen and has not said that it has no charter. */
+    /** Who is to be seen and has not said that it has no bootstrap record. */
     private List<NodePlacement> silent() {
         return visible.values().stream()
                 .filter(placement -> !placement.equals(self) && !blank.contains(placement.voter()))

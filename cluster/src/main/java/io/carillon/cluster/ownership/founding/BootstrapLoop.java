@@ -37,8 +37,9 @@ public final class BootstrapLoop {
     }
 
     /**
-     * Begins. The result completes on the loop: with the charter in force, or, if this node can't
-     * be of this cluster, with an {@link IllegalStateException} whose message says what to do.
+     * Begins. The result completes on the loop: with the bootstrap record in force, or, if this
+     * node can't be of this cluster, with an {@link IllegalStateException} whose message says what
+     * to do.
      */
     public CompletableFuture<BootstrapRecord> start() {
         loop.assertInside();

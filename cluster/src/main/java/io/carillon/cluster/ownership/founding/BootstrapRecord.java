@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public record BootstrapRecord(
         String cluster, int replicas, List<NodePlacement> founders, ShardMap map) {
 
-    /** The generation whose voters a charter says. */
+    /** The generation whose voters a bootstrap record says. */
     public static final long GENERATION = 1;
 
     public BootstrapRecord {
@@ -45,7 +45,7 @@ public record BootstrapRecord(
     }
 
     /**
-     * The charter that the rules and these founders make.
+     * The bootstrap record that the rules and these founders make.
      *
      * @param withData of them, the one that stored something when it ran alone, if there is one: it
      *     is the only voter of all shards, so that nobody else can lead any without its data. The

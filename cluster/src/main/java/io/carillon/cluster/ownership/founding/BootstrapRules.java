@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node is configured for; the same on all nodes.
+ * A node's configuration for founding; the same on all nodes.
  *
  * @param cluster the name
  * @param size how many nodes found the cluster: all of them have to be there once
@@ -42,7 +42,7 @@ public record BootstrapRules(
         return founders.isEmpty() || founders.contains(node);
     }
 
-    /** Why a node with these rules can't be of the charter's cluster; null if it can. */
+    /** Why a node with these rules can't be of the bootstrap record's cluster; null if it can. */
     @Nullable String mismatch(BootstrapRecord bootstrapRecord) {
         if (!bootstrapRecord.cluster().equals(cluster)) {
             return "the cluster's name is %s, this node is configured for %s: set cluster.name"
@@ -55,7 +55,7 @@ public record BootstrapRules(
         return null;
     }
 
-    /** Whether the charter could have been drawn by these rules. */
+    /** Whether the bootstrap record could have been drawn by these rules. */
     boolean areThoseOf(BootstrapRecord bootstrapRecord) {
         return mismatch(bootstrapRecord) == null
                 && bootstrapRecord.founders().size() == size

@@ -1,6 +1,6 @@
 package io.carillon.cluster.ownership.founding;
 
-/** How far a node is with the founding of its cluster. */
+/** A node's progress in founding its cluster. */
 public sealed interface BootstrapState {
 
     /**
@@ -10,7 +10,7 @@ public sealed interface BootstrapState {
      */
     record Waiting(String reason) implements BootstrapState {}
 
-    /** The charter is in force; for ever. */
+    /** The bootstrap record is in force; for ever. */
     record Founded(BootstrapRecord bootstrapRecord) implements BootstrapState {}
 
     /**

@@ -2,7 +2,7 @@ package io.carillon.cluster.ownership.founding;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where a node keeps its charter. One thread; may block for the disk. */
+/** Keeps a node's bootstrap record. One thread; may block for the disk. */
 public interface BootstrapStore {
 
     /** What was kept last, or null. */

@@ -7,7 +7,7 @@ import io.carillon.storage.Store;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** The charter in the node's store: one key of a space that others may use, too. */
+/** The bootstrap record in the node's store: one key of a space that others may use, too. */
 public final class StoredBootstrapRecord implements BootstrapStore {
     private static final byte[] KEY = "charter".getBytes(StandardCharsets.US_ASCII);
 
@@ -31,7 +31,7 @@ public final class StoredBootstrapRecord implements BootstrapStore {
             return bytes == null ? null : BootstrapCodec.decode(bytes);
         } catch (IllegalArgumentException e) {
             throw new StorageException(
-                    "the charter of the cluster can't be read: "
+                    "the bootstrap record of the cluster can't be read: "
                             + e.getMessage()
                             + "; start the release that wrote it, or restore the data directory",
                     e);

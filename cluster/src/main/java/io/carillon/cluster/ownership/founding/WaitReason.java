@@ -13,7 +13,7 @@ final class WaitReason {
     private WaitReason() {}
 
     /**
-     * Before there is a charter.
+     * Before there is a bootstrap record.
      *
      * @param silent those of the visible that have not told their standing
      * @param withData those that have data from when they ran alone
@@ -44,7 +44,7 @@ final class WaitReason {
                 : "waits for a word of " + names(silent);
     }
 
-    /** Before the charter is in force. */
+    /** Before the bootstrap record is in force. */
     static String toFound(BootstrapRecord bootstrapRecord, Set<Voter> holders) {
         String missing =
                 bootstrapRecord.founders().stream()
@@ -52,7 +52,8 @@ final class WaitReason {
                         .filter(voter -> !holders.contains(voter))
                         .map(Voter::toString)
                         .collect(Collectors.joining(", "));
-        return "founding the cluster waits until these have stored its charter: " + missing;
+        return "founding the cluster waits until these have stored its bootstrap record: "
+                + missing;
     }
 
     private static List<NodeId> names(Collection<NodePlacement> homes) {

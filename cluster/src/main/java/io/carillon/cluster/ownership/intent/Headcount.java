@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * How many nodes a cluster has from which some have departed for good.
+ * Counts the nodes of a cluster from which some have departed for good.
  *
  * <p>Two sides of a partition can't both have a majority as long as nobody counts with less than
  * the number of nodes that live. So what is taken off is only who was counted before: founders, and

@@ -4,8 +4,9 @@ import io.carillon.cluster.NodeId;
 import java.util.Set;
 
 /**
- * What a node tells all others now and then. That a node leaves is said by itself, for a moment
- * only if it held little; so whoever heard it says so to those who did not, as they just started.
+ * The notice that a node sends all others periodically. That a node leaves is said by itself, for a
+ * moment only if it held little; so whoever heard it says so to those who did not, as they just
+ * started.
  *
  * @param asked what was asked for at that node
  * @param drained whether that node is to lead nothing for a while; it keeps its replicas

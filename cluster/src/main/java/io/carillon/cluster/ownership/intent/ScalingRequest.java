@@ -4,7 +4,7 @@ import io.carillon.cluster.NodeId;
 import java.util.Set;
 
 /**
- * What was asked for at a node.
+ * An operator's request at a node.
  *
  * @param leaves whether that node is to give up its replicas, to be stopped for good
  * @param gone nodes that will never come back with the disk that they had

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What is to become of each node, by what all that are there say. A node that is there is never
+ * The future of each node, by the notices of all that are there. A node that is there is never
  * taken for gone, whoever says so. One that has said that it leaves and went away does not stay,
  * until it comes back and says otherwise; who did not hear it is told by those who did. One thread.
  */

@@ -3,6 +3,13 @@ package io.carillon.cluster.replication.raft;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.LeaderListener;
+import io.carillon.cluster.replication.raft.group.RaftHost;
+import io.carillon.cluster.replication.raft.group.RaftTransport;
+import io.carillon.cluster.replication.raft.message.EarlyFrames;
+import io.carillon.cluster.replication.raft.message.GenerationMessage;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.storage.Store;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -14,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node knows of shards without having them open: which generation has each, and whether
- * that names it. Who speaks to it of a generation that it doesn't know is asked. Any thread.
+ * This node's knowledge of shards that it has not open: which generation has each, and whether that
+ * names it. Who speaks to it of a generation that it doesn't know is asked. Any thread.
  */
 final class GenerationRegistry {
     private static final Logger LOG =
@@ -28,7 +35,7 @@ final class GenerationRegistry {
     private final LeaderListener listener;
     private final long askMillis;
     private final Map<ShardId, GroupConfiguration> known = new ConcurrentHashMap<>();
-    private final Map<ShardId, GroupConfiguration> seated = new ConcurrentHashMap<>();
+    private final Map<ShardId, GroupConfiguration> assigned = new ConcurrentHashMap<>();
     private final Map<ShardId, Long> askedAtMillis = new ConcurrentHashMap<>();
 
     /** Guarded by itself. */
@@ -124,8 +131,8 @@ final class GenerationRegistry {
         if (heard.number() > 1
                 && heard.names(self)
                 && heard.equals(known.get(shard))
-                && !heard.equals(seated.put(shard, heard))) {
-            listener.seated(shard, heard);
+                && !heard.equals(assigned.put(shard, heard))) {
+            listener.assigned(shard, heard);
         }
     }
 }

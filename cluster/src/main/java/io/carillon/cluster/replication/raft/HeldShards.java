@@ -4,6 +4,11 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.ShardMachine;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.LeaderListener;
+import io.carillon.cluster.replication.raft.replica.ReplicaParts;
+import io.carillon.cluster.replication.raft.replica.ShardReplica;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.loop.Loop;
 import java.util.Collection;
 import java.util.Map;
@@ -107,7 +112,7 @@ final class HeldShards<R> {
     private void givenUp(ShardId shard, GroupConfiguration heir) {
         open.remove(shard);
         registry.learn(shard, heir);
-        listener.unseated(shard, heir);
+        listener.unassigned(shard, heir);
     }
 
     /** The shard, if it is open. */
@@ -131,7 +136,7 @@ final class HeldShards<R> {
     }
 
     /** Runs the task on the shard's loop; the result fails if there is none. */
-    CompletableFuture<Void> on(
+    CompletableFuture<Void> withShard(
             ShardId shard, BiConsumer<Reconfiguration<R>, CompletableFuture<Void>> task) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         Reconfiguration<R> reconfiguration = open.get(shard);

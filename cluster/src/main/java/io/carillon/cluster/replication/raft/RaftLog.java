@@ -9,6 +9,24 @@ import io.carillon.cluster.replication.AppendRefused;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.cluster.replication.ShardMachine;
+import io.carillon.cluster.replication.raft.adapter.Heartbeats;
+import io.carillon.cluster.replication.raft.adapter.MonotonicClock;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.LeaderListener;
+import io.carillon.cluster.replication.raft.group.RaftHost;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.cluster.replication.raft.group.RaftTransport;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.cluster.replication.raft.message.FrameFlusher;
+import io.carillon.cluster.replication.raft.replica.Backlog;
+import io.carillon.cluster.replication.raft.replica.ReplicaParts;
+import io.carillon.cluster.replication.raft.replica.ShardReplica;
+import io.carillon.cluster.replication.raft.snapshot.Bandwidth;
+import io.carillon.cluster.replication.raft.snapshot.StateDigests;
+import io.carillon.cluster.replication.raft.store.DiskSync;
+import io.carillon.cluster.replication.raft.store.GroupRows;
+import io.carillon.cluster.replication.raft.store.NodeRows;
+import io.carillon.cluster.replication.raft.store.Recovery;
 import io.carillon.loop.Loop;
 import io.carillon.loop.ThreadLoop;
 import io.carillon.storage.Space;
@@ -62,7 +80,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         this.ownThreads = ownThreads;
         this.node = NodeRows.begin(host.store(), host.seed());
         this.self = new Voter(host.node(), node.disk());
-        Departures departures = new Departures(host.transport());
+        FrameFlusher departures = new FrameFlusher(host.transport());
         DiskSync disk =
                 new DiskSync(
                         host.store(),
@@ -91,8 +109,8 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         this.held = new HeldShards<>(self, shared, listener);
     }
 
-    private static Beats beats(RaftHost host, long periodMillis) {
-        return new Beats(periodMillis, host.clock(), Math.floorMod(host.seed(), periodMillis));
+    private static Heartbeats beats(RaftHost host, long periodMillis) {
+        return new Heartbeats(periodMillis, host.clock(), Math.floorMod(host.seed(), periodMillis));
     }
 
     /**
@@ -115,7 +133,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
                             node,
                             store,
                             transport,
-                            EvenClock.SINCE_START,
+                            MonotonicClock.SINCE_START,
                             committer,
                             background,
                             seed);
@@ -127,7 +145,8 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     }
 
     /** A log on what the host gives it, so that a test decides all that happens. */
-    public static <R> RaftLog<R> on(RaftHost host, RaftSettings settings, LeaderListener listener) {
+    public static <R> RaftLog<R> create(
+            RaftHost host, RaftSettings settings, LeaderListener listener) {
         return new RaftLog<>(host, settings, listener, List.of(), true);
     }
 
@@ -228,7 +247,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      * It fails too if this node has no replica of the shard, or does not lead it. Any thread.
      */
     public CompletableFuture<Void> transfer(ShardId shard, NodeId to) {
-        return held.on(
+        return held.withShard(
                 shard, (reconfiguration, done) -> reconfiguration.current().transfer(to, done));
     }
 
@@ -244,8 +263,9 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      *
      * @param next see {@link GroupConfiguration#next}
      */
-    public CompletableFuture<Void> reseat(ShardId shard, GroupConfiguration next) {
-        return held.on(shard, (reconfiguration, done) -> reconfiguration.reseat(next, done));
+    public CompletableFuture<Void> reassign(ShardId shard, GroupConfiguration next) {
+        return held.withShard(
+                shard, (reconfiguration, done) -> reconfiguration.reassign(next, done));
     }
 
     /**
@@ -260,12 +280,12 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     /**
      * Goes on with a shard from what this node alone has of it, as a generation of its own: for
      * when a majority of the voters is gone for good. What only they had is lost. Should they come
-     * back they are refused; give the shard other voters with {@link #reseat}, they may be among
+     * back they are refused; give the shard other voters with {@link #reassign}, they may be among
      * them. Completes when records are taken again; fails if the shard has a leader, or this node
      * no state to go on from. Any thread.
      */
     public CompletableFuture<Void> recoverAlone(ShardId shard) {
-        return held.on(shard, Reconfiguration::recoverAlone);
+        return held.withShard(shard, Reconfiguration::recoverAlone);
     }
 
     /**

@@ -4,6 +4,17 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.ShardMachine;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.GroupId;
+import io.carillon.cluster.replication.raft.group.LeaderListener;
+import io.carillon.cluster.replication.raft.message.EarlyFrames;
+import io.carillon.cluster.replication.raft.message.GenerationMessage;
+import io.carillon.cluster.replication.raft.replica.Milestones;
+import io.carillon.cluster.replication.raft.replica.ReplicaParts;
+import io.carillon.cluster.replication.raft.replica.ShardReplica;
+import io.carillon.cluster.replication.raft.store.GroupRows;
+import io.carillon.cluster.replication.raft.store.Recovery;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.loop.Loop;
 import io.carillon.storage.Store;
 import io.carillon.storage.StoreView;
@@ -38,8 +49,8 @@ final class Reconfiguration<R> {
     private final Consumer<GroupConfiguration> givenUp;
     private volatile ShardReplica<R> current;
     private @Nullable ShardReplica<R> former;
-    private final GenerationTalk talk;
-    private final Awaited awaited = new Awaited();
+    private final GenerationNotices talk;
+    private final GenerationWaiter awaited = new GenerationWaiter();
     private final EarlyFrames early = new EarlyFrames();
     private boolean ended;
 
@@ -66,7 +77,7 @@ final class Reconfiguration<R> {
         this.shared = shared;
         this.overlay = new Overlay(shared.host().store());
         this.givenUp = givenUp;
-        this.talk = new GenerationTalk(shard, loop, shared);
+        this.talk = new GenerationNotices(shard, loop, shared);
         StoredGroup before =
                 stored == null
                         ? null
@@ -112,7 +123,7 @@ final class Reconfiguration<R> {
                                 shared,
                                 group,
                                 generation,
-                                generation.seatOf(self),
+                                generation.indexOf(self),
                                 stored,
                                 loop,
                                 machine,
@@ -152,11 +163,11 @@ final class Reconfiguration<R> {
      */
     private int turn(GroupConfiguration generation) {
         int voters = generation.voters().size();
-        return Math.floorMod(generation.seatOf(self) - shard.number(), voters);
+        return Math.floorMod(generation.indexOf(self) - shard.number(), voters);
     }
 
     /** Seals the current generation; the result completes when the next one is in force. */
-    void reseat(GroupConfiguration next, CompletableFuture<Void> done) {
+    void reassign(GroupConfiguration next, CompletableFuture<Void> done) {
         current.seal(next, done);
         if (!done.isDone()) {
             awaited.begin(next.number(), done);

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.carillon.cluster.link.Delivery;
 import io.carillon.cluster.link.PeerLink;
+import io.carillon.cluster.link.message.Delivery;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -41,7 +41,7 @@ class BootstrapTest {
         a.hear(b.status());
         assertReason(a, "waits for a word of [node-2]");
         assertTrue(a.hear(c.status())); // draws
-        assertReason(a, "until these have stored its charter: node-1");
+        assertReason(a, "until these have stored its bootstrap record: node-1");
         assertTrue(b.hear(a.status()));
         assertTrue(c.hear(a.status()));
         a.hear(b.status());
@@ -153,7 +153,7 @@ class BootstrapTest {
         meet(a, b, c);
         FoundingNode emptied = node(0, RULES); // the same disk
         emptied.hear(b.status());
-        assertRefused(emptied, "lacks the charter");
+        assertRefused(emptied, "lacks the bootstrap record");
     }
 
     @Test

@@ -84,7 +84,7 @@ final class FoundingNode implements BootstrapStore {
         return bootstrap.hear(status);
     }
 
-    /** The charter that the node says is in force, or null. */
+    /** The bootstrap record that the node says is in force, or null. */
     BootstrapRecord founded() {
         return bootstrap != null
                         && bootstrap.state() instanceof BootstrapState.Founded(var bootstrapRecord)

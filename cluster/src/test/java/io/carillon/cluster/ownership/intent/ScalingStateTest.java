@@ -69,7 +69,7 @@ class ScalingStateTest {
         assertEquals(
                 left(),
                 late.notice(ScalingRequest.NONE, false, nodes(1, 2)),
-                "only who heard it himself");
+                "only a node that heard it itself");
     }
 
     /** It keeps its replicas, and says so itself, again and again: a new start of it is not. */

@@ -5,6 +5,10 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.LeaderListener;
+import io.carillon.cluster.replication.raft.group.RaftHost;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.loop.ManualLoop;
 import io.carillon.storage.memory.MemoryStore;
 import java.util.Comparator;
@@ -84,7 +88,9 @@ final class NodeUnderTest {
                         diskSeed);
         LeaderListener herald = new SimHerald();
         RaftLog<Op> made =
-                safe ? RaftLog.on(host, settings, herald) : RaftLog.unsafe(host, settings, herald);
+                safe
+                        ? RaftLog.create(host, settings, herald)
+                        : RaftLog.unsafe(host, settings, herald);
         log = made;
         return made;
     }
@@ -182,12 +188,12 @@ final class NodeUnderTest {
         }
 
         @Override
-        public void seated(ShardId shard, GroupConfiguration generation) {
+        public void assigned(ShardId shard, GroupConfiguration generation) {
             open(shard);
         }
 
         @Override
-        public void unseated(ShardId shard, GroupConfiguration generation) {
+        public void unassigned(ShardId shard, GroupConfiguration generation) {
             SimMachine machine = machines.remove(shard);
             if (machine == null || machine.epoch() != null) {
                 simulation.bad(shard + " is given up while it is led, or twice");

@@ -9,6 +9,8 @@ import io.carillon.cluster.replication.AppendRefused;
 import io.carillon.cluster.replication.KeyRange;
 import io.carillon.cluster.replication.ShardMachine;
 import io.carillon.cluster.replication.SyncPolicy;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.loop.ThreadLoop;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Space;

@@ -13,6 +13,11 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.AppendRefused;
 import io.carillon.cluster.replication.SyncPolicy;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.RaftHost;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.storage.memory.MemoryStore;
 import java.util.List;
 import java.util.Objects;
@@ -425,7 +430,7 @@ class RaftLogTest {
         Trio.Node node = trio.nodes.getFirst();
         node.store = new MemoryStore(List.of(RaftLog.SPACE, Trio.SPACE));
         RaftLog<String> log =
-                RaftLog.on(
+                RaftLog.create(
                         new RaftHost(
                                 node.id,
                                 node.store,

@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
+import io.carillon.cluster.replication.raft.store.StoredReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +35,7 @@ class ReconfigurationTest {
         Trio.Node leaving = other(leader);
         Trio.Node coming = five.nodes.get(3);
         List<Trio.Node> next = swap(leaving, coming);
-        CompletableFuture<Void> done = reseat(leader, next);
+        CompletableFuture<Void> done = reassign(leader, next);
         five.pass(ELECTION_MILLIS);
         assertTrue(done.isDone() && !done.isCompletedExceptionally());
         append("b");
@@ -78,7 +81,7 @@ class ReconfigurationTest {
             trio.pass(500 + begins);
             List<Trio.Node> next = new ArrayList<>(trio.nodes.subList(0, 3));
             next.set(next.indexOf(trio.other(leader)), trio.nodes.get(3));
-            leader.log.reseat(Trio.SHARD, trio.generation().next(Trio.voters(next)));
+            leader.log.reassign(Trio.SHARD, trio.generation().next(Trio.voters(next)));
             int millis = 0;
             while (leader.epoch == null || leader.epoch.generation() == 1) {
                 trio.pass(1);
@@ -98,8 +101,8 @@ class ReconfigurationTest {
         five.pass(500);
         wiped.replaceDisk();
         five.pass(500);
-        assertFalse(wiped.seated);
-        reseat(leader, five.nodes.subList(0, 3));
+        assertFalse(wiped.assigned);
+        reassign(leader, five.nodes.subList(0, 3));
         five.pass(ELECTION_MILLIS);
         assertTrue(wiped.has("a"));
         Trio.Node gone = five.leader().equals(wiped) ? leader : five.leader();
@@ -113,7 +116,7 @@ class ReconfigurationTest {
     @Test
     void threeBecomeFiveAndFiveBecomeThree() {
         append("a");
-        done(reseat(five.leader(), five.nodes));
+        done(reassign(five.leader(), five.nodes));
         append("b");
         five.pass(1_000);
         five.nodes.forEach(node -> assertTrue(node.has("a") && node.has("b"), node.id.name()));
@@ -123,7 +126,7 @@ class ReconfigurationTest {
         append("c");
         five.pass(1_000);
         five.nodes.subList(2, 5).forEach(node -> assertTrue(node.has("c"), node.id.name()));
-        done(reseat(five.leader(), five.nodes.subList(2, 5)));
+        done(reassign(five.leader(), five.nodes.subList(2, 5)));
         append("d");
         five.pass(1_000);
         five.nodes.subList(2, 5).forEach(node -> assertTrue(node.has("d"), node.id.name()));
@@ -136,7 +139,7 @@ class ReconfigurationTest {
         Trio.Node leader = five.leader();
         Trio.Node away = other(leader);
         away.up = false;
-        done(reseat(leader, swap(away, five.nodes.get(3))));
+        done(reassign(leader, swap(away, five.nodes.get(3))));
         assertTrue(away.has("a"));
         away.restart();
         five.pass(ELECTION_MILLIS);
@@ -155,9 +158,9 @@ class ReconfigurationTest {
         Trio.Node away = other(leader);
         away.up = false;
         List<Trio.Node> added = five.nodes.subList(3, 5);
-        done(reseat(leader, swap(away, added.get(0))));
-        done(reseat(five.leader(), List.of(added.get(0), added.get(1), leader)));
-        done(reseat(five.leader(), added));
+        done(reassign(leader, swap(away, added.get(0))));
+        done(reassign(five.leader(), List.of(added.get(0), added.get(1), leader)));
+        done(reassign(five.leader(), added));
         five.pass(ELECTION_MILLIS);
         five.nodes.subList(0, 3).stream()
                 .filter(node -> !node.equals(away))
@@ -180,7 +183,7 @@ class ReconfigurationTest {
         Trio.Node third = five.nodes.get(3 - leader.number - away.number);
         away.up = false;
         List<Trio.Node> order = List.of(third, away, leader);
-        done(reseat(leader, order));
+        done(reassign(leader, order));
         append("b");
         away.restart();
         five.pass(ELECTION_MILLIS);
@@ -201,7 +204,7 @@ class ReconfigurationTest {
         }
         GroupConfiguration next =
                 small.generation().next(Trio.voters(List.of(third, away, leader)));
-        leader.log.reseat(Trio.SHARD, next);
+        leader.log.reassign(Trio.SHARD, next);
         while (!next.equals(leader.log.generation(Trio.SHARD))) {
             third.run();
             leader.run();
@@ -221,7 +224,7 @@ class ReconfigurationTest {
         append("a");
         five.pass(500);
         Trio.Node leader = five.leader();
-        CompletableFuture<Void> done = reseat(leader, swap(leader, five.nodes.get(4)));
+        CompletableFuture<Void> done = reassign(leader, swap(leader, five.nodes.get(4)));
         done(done);
         assertNotEquals(leader, five.leader());
         assertFalse(leader.log.holds(Trio.SHARD));
@@ -236,12 +239,12 @@ class ReconfigurationTest {
         five.pass(500);
         Trio.Node leader = five.leader();
         Trio.Node coming = five.nodes.get(3);
-        reseat(leader, swap(other(leader), coming));
-        for (int i = 0; i < 500 && !coming.seated; i++) {
+        reassign(leader, swap(other(leader), coming));
+        for (int i = 0; i < 500 && !coming.assigned; i++) {
             five.pass(1);
         }
         five.pass(1);
-        assertTrue(coming.seated);
+        assertTrue(coming.assigned);
         coming.restart();
         five.pass(ELECTION_MILLIS);
         assertTrue(coming.has("a"));
@@ -252,7 +255,7 @@ class ReconfigurationTest {
         append("a");
         five.pass(500);
         Trio.Node leader = five.leader();
-        reseat(leader, swap(other(leader), five.nodes.get(3)));
+        reassign(leader, swap(other(leader), five.nodes.get(3)));
         for (int i = 0; i < 100 && leader.log.generation(Trio.SHARD).number() == 1; i++) {
             five.pass(1);
         }
@@ -326,7 +329,7 @@ class ReconfigurationTest {
         assertTrue(voters.get(1).has("a") && !voters.get(1).has("b"), "refused, and kept");
         assertEquals(left, five.leader());
 
-        CompletableFuture<Void> grown = reseat(left, voters);
+        CompletableFuture<Void> grown = reassign(left, voters);
         done(grown);
         append("c");
         five.pass(1_000);
@@ -394,9 +397,9 @@ class ReconfigurationTest {
         assertEquals(before + 1, leader.committed, record);
     }
 
-    private CompletableFuture<Void> reseat(Trio.Node leader, List<Trio.Node> nodes) {
+    private CompletableFuture<Void> reassign(Trio.Node leader, List<Trio.Node> nodes) {
         GroupConfiguration now = Objects.requireNonNull(leader.log.generation(Trio.SHARD));
-        return leader.log.reseat(Trio.SHARD, now.next(Trio.voters(nodes)));
+        return leader.log.reassign(Trio.SHARD, now.next(Trio.voters(nodes)));
     }
 
     /** The first three with one in the place of another. */
@@ -419,7 +422,7 @@ class ReconfigurationTest {
     }
 
     private void refused(Trio.Node node, GroupConfiguration next, String why) {
-        String failure = failure(node.log.reseat(Trio.SHARD, next));
+        String failure = failure(node.log.reassign(Trio.SHARD, next));
         assertTrue(failure.contains(why), failure);
     }
 

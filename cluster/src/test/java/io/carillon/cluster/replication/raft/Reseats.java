@@ -2,6 +2,8 @@ package io.carillon.cluster.replication.raft;
 
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -62,7 +64,7 @@ final class Reseats {
     }
 
     private void begin(NodeUnderTest leader, ShardId shard, GroupConfiguration next) {
-        leader.log().reseat(shard, next).thenRun(() -> completed++);
+        leader.log().reassign(shard, next).thenRun(() -> completed++);
     }
 
     private @Nullable NodeUnderTest leader(ShardId shard) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.storage.memory.MemoryStore;
 import java.util.List;
 import org.junit.jupiter.api.Test;

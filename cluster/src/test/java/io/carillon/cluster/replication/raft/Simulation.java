@@ -5,6 +5,10 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.SyncPolicy;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.loop.ManualClock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,7 +42,7 @@ final class Simulation {
     private final List<Set<Long>> acknowledged = new ArrayList<>();
     private final Map<String, Integer> leaders = new HashMap<>();
     private final List<String> bad = new ArrayList<>();
-    private final List<GroupConfiguration> charter = new ArrayList<>();
+    private final List<GroupConfiguration> bootstrapRecord = new ArrayList<>();
     private final Reseats reseats;
     private boolean chaos = true;
     private boolean load = true;
@@ -204,7 +208,7 @@ final class Simulation {
         for (int shard = 0; shard < SHARDS; shard++) {
             List<Voter> voters =
                     nodes.subList(shard, shard + 3).stream().map(NodeUnderTest::voter).toList();
-            charter.add(new GroupConfiguration(1, voters));
+            bootstrapRecord.add(new GroupConfiguration(1, voters));
         }
         nodes.forEach(this::boot);
     }
@@ -215,7 +219,7 @@ final class Simulation {
             bad("node " + node.number() + " has another disk than the one in it");
         }
         for (int shard = 0; shard < SHARDS; shard++) {
-            log.place(new ShardId(shard), charter.get(shard));
+            log.place(new ShardId(shard), bootstrapRecord.get(shard));
             node.open(new ShardId(shard));
         }
     }

@@ -10,6 +10,10 @@ import io.carillon.cluster.replication.AppendRefused;
 import io.carillon.cluster.replication.KeyRange;
 import io.carillon.cluster.replication.ShardMachine;
 import io.carillon.cluster.replication.SyncPolicy;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.LeaderListener;
+import io.carillon.cluster.replication.raft.group.RaftHost;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.storage.Batch;
@@ -127,7 +131,7 @@ final class Trio {
         RaftLog<String> log;
         boolean diskHangs;
         boolean up = true;
-        boolean seated;
+        boolean assigned;
         int committed;
         int framesOut;
         int bytesOut;
@@ -146,13 +150,13 @@ final class Trio {
 
         private RaftLog<String> newLog() {
             RaftHost host = new RaftHost(id, store, this::send, clock, committer, committer, seed);
-            return RaftLog.on(host, settings, this);
+            return RaftLog.create(host, settings, this);
         }
 
         void open() {
             log.place(SHARD, first);
-            seated = log.holds(SHARD);
-            if (seated) {
+            assigned = log.holds(SHARD);
+            if (assigned) {
                 loop.execute(() -> log.open(SHARD, loop, this));
                 loop.runUntilIdle();
             }
@@ -282,16 +286,16 @@ final class Trio {
         }
 
         @Override
-        public void seated(ShardId shard, GroupConfiguration generation) {
-            if (!seated) {
-                seated = true;
+        public void assigned(ShardId shard, GroupConfiguration generation) {
+            if (!assigned) {
+                assigned = true;
                 loop.execute(() -> log.open(SHARD, loop, this));
             }
         }
 
         @Override
-        public void unseated(ShardId shard, GroupConfiguration generation) {
-            seated = false;
+        public void unassigned(ShardId shard, GroupConfiguration generation) {
+            assigned = false;
             events.add("unseated");
         }
 

@@ -6,8 +6,8 @@ import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a forwarder puts before the packets of the nodes behind it, and expects before the answers.
- * Source: MQTT-SN 1.2, 5.5.
+ * The header that a forwarder puts before the packets of the nodes behind it, and expects before
+ * the answers. Source: MQTT-SN 1.2, 5.5.
  *
  * @param node the id of the wireless node, in hexadecimal digits
  */

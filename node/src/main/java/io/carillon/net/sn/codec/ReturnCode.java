@@ -1,6 +1,6 @@
 package io.carillon.net.sn.codec;
 
-/** How a request fared. Source: MQTT-SN 1.2, 5.3.10. */
+/** The outcome of a request. Source: MQTT-SN 1.2, 5.3.10. */
 public enum ReturnCode {
     ACCEPTED(0),
     /** Rejected now; to be tried again after a while. */

@@ -2,7 +2,7 @@ package io.carillon.net.sn.codec;
 
 import java.nio.charset.StandardCharsets;
 
-/** How a packet names a topic. Source: MQTT-SN 1.2, 5.3.4 and 5.3.11. */
+/** A packet's reference to a topic. Source: MQTT-SN 1.2, 5.3.4 and 5.3.11. */
 public sealed interface SnTopic {
     /** An id that client and gateway have agreed on by REGISTER or SUBACK. */
     record Registered(int id) implements SnTopic {

@@ -12,8 +12,24 @@ import io.carillon.cluster.DiskId;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
-import io.carillon.cluster.replication.raft.Messages.Place;
-import io.carillon.cluster.replication.raft.Messages.Ticket;
+import io.carillon.cluster.replication.raft.group.Entries;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.GroupId;
+import io.carillon.cluster.replication.raft.group.GroupMember;
+import io.carillon.cluster.replication.raft.group.Operation;
+import io.carillon.cluster.replication.raft.message.Frames;
+import io.carillon.cluster.replication.raft.message.GenerationMessage;
+import io.carillon.cluster.replication.raft.message.Message;
+import io.carillon.cluster.replication.raft.message.MessageFactory;
+import io.carillon.cluster.replication.raft.message.MessageFactory.Place;
+import io.carillon.cluster.replication.raft.message.MessageFactory.Ticket;
+import io.carillon.cluster.replication.raft.message.MessageReader;
+import io.carillon.cluster.replication.raft.message.MessageWriter;
+import io.carillon.cluster.replication.raft.replica.ReplicaParts;
+import io.carillon.cluster.replication.raft.store.GroupKeys;
+import io.carillon.cluster.replication.raft.store.GroupRows;
+import io.carillon.cluster.replication.raft.store.StateRows;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.storage.Batch;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.memory.MemoryStore;
@@ -37,7 +53,8 @@ class RaftFuzzTest {
                             new Voter(new NodeId("b"), new DiskId(2, 2)),
                             new Voter(new NodeId("c"), new DiskId(3, 3))));
     private static final GroupId GROUP = new GroupId(SHARD, 2);
-    private static final Messages MESSAGES = new Messages(GROUP, ReplicaParts.members(GENERATION));
+    private static final MessageFactory MESSAGES =
+            new MessageFactory(GROUP, ReplicaParts.members(GENERATION));
     private static final Frames FRAMES =
             new Frames(
                     GENERATION,

@@ -1,0 +1,106 @@
+package io.carillon.api.server;
+
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.between.Coverage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A page of the whole cluster, made of the pages of its nodes: each in the same order, and all
+ * begun behind the same thing. What two nodes tell is there once.
+ *
+ * @param <T> what is on it
+ */
+final class MergedPage<T> {
+    private static final int SIZE_STANDARD = 100;
+    private static final int SIZE_MAX = 1_000;
+
+    /** Of what is on a page but for its last thing. */
+    static final int BYTES_MAX = 1 << 20;
+
+    private final Comparator<T> order;
+    private final TreeSet<T> all;
+    private final Set<Integer> covered = new TreeSet<>();
+    private int shards;
+
+    /** Behind it, not all nodes have told what they have; null if all have. */
+    private @Nullable T horizon;
+
+    private boolean more;
+
+    MergedPage(Comparator<T> order) {
+        this.order = order;
+        this.all = new TreeSet<>(order);
+    }
+
+    /**
+     * How many things a caller wants on a page.
+     *
+     * @throws Refused if it says something else than 0 to 1,000
+     */
+    static int size(int asked) throws Refused {
+        return size("page_size", asked);
+    }
+
+    /** How many a caller wants of the largest things; likewise. */
+    static int limit(int asked) throws Refused {
+        return size("limit", asked);
+    }
+
+    private static int size(String field, int asked) throws Refused {
+        if (asked < 0 || asked > SIZE_MAX) {
+            throw new Refused(
+                    Code.INVALID_ARGUMENT, field + " is 1 to 1,000, or 0 for 100; not " + asked);
+        }
+        return asked == 0 ? SIZE_STANDARD : asked;
+    }
+
+    /** Adds the page of a node. */
+    void add(List<T> page, boolean hasMore, Coverage coverage) {
+        all.addAll(page);
+        covered.addAll(coverage.getLedList());
+        shards = Math.max(shards, coverage.getShards());
+        if (hasMore) {
+            more = true;
+            T last = page.getLast();
+            horizon = horizon == null || order.compare(last, horizon) < 0 ? last : horizon;
+        }
+    }
+
+    /**
+     * The first things, so many at most, fewer if they are large.
+     *
+     * @param bytes how large a thing is
+     */
+    List<T> page(int size, ToIntFunction<T> bytes) {
+        List<T> page = new ArrayList<>();
+        long sum = 0;
+        for (T thing : all) {
+            boolean known = horizon == null || order.compare(thing, horizon) <= 0;
+            if (!known || page.size() == size || sum > BYTES_MAX) {
+                more = true;
+                break;
+            }
+            page.add(thing);
+            sum += bytes.applyAsInt(thing);
+        }
+        return page;
+    }
+
+    /** True if something follows the last {@link #page}. */
+    boolean hasMore() {
+        return more;
+    }
+
+    /** The shards that no node has spoken for. */
+    List<Integer> missingShards() {
+        return IntStream.range(0, shards).filter(each -> !covered.contains(each)).boxed().toList();
+    }
+}

@@ -1,0 +1,150 @@
+package io.carillon.api.server;
+
+import io.carillon.api.between.MessagePath;
+import io.carillon.api.v1.ExplainRequest;
+import io.carillon.api.v1.Explanation;
+import io.carillon.api.v1.Step;
+import io.carillon.api.v1.Step.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts together what nodes make of a message, in the order in which it happens. */
+final class MessageExplanation {
+    private static final List<String> CHECKS =
+            List.of(
+                    "authentication",
+                    "authorization",
+                    "filter",
+                    "route",
+                    "shared-group",
+                    "no-local",
+                    "qos",
+                    "packet-size",
+                    "queue",
+                    "in-flight",
+                    "connection",
+                    "expiry");
+
+    private final ExplainRequest asked;
+    private final NodePaths paths;
+    private final List<Step> steps = new ArrayList<>();
+
+    MessageExplanation(ExplainRequest asked, NodePaths paths) {
+        this.asked = asked;
+        this.paths = paths;
+    }
+
+    Explanation explain() {
+        paths.answers().values().forEach(path -> steps.addAll(path.getStepsList()));
+        Optional<String> publisher = paths.find(MessagePath::getHasPublisher);
+        if (!asked.getPublisher().isEmpty() && publisher.isEmpty()) {
+            publisherIsAway();
+        }
+        Optional<String> home = paths.find(MessagePath::hasSession);
+        if (home.isEmpty()) {
+            nobodyHasASession();
+        } else if (paths.pathAt(home.get()).getSession().getMatches()) {
+            steps.addAll(new Routes(paths, home.get()).steps(publisher));
+        } else {
+            refusedSubscription();
+        }
+        steps.sort(Comparator.comparingInt(step -> CHECKS.indexOf(step.getCheck())));
+        return Explanation.newBuilder()
+                .setArrives(home.isPresent() && first(Outcome.STOPS).isEmpty())
+                .setSummary(summary())
+                .addAllSteps(steps)
+                .addAllRecent(paths.recent())
+                .build();
+    }
+
+    private void publisherIsAway() {
+        String publisher = asked.getPublisher();
+        add(
+                "authorization",
+                Outcome.UNKNOWN,
+                publisher
+                        + " is not connected"
+                        + paths.whyGone(publisher)
+                        + ": whether it may publish to "
+                        + asked.getTopic()
+                        + " shows when it is",
+                "Connect it and ask again");
+    }
+
+    private void nobodyHasASession() {
+        String client = asked.getClientId();
+        if (paths.find(MessagePath::getLeadsShard).isEmpty()) {
+            add(
+                    "connection",
+                    Outcome.UNKNOWN,
+                    "no node in reach leads the shard that would have the session of " + client,
+                    "Wait for a leader: carillonctl shard list");
+        } else if (!paths.silent().isEmpty()) {
+            add(
+                    "connection",
+                    Outcome.UNKNOWN,
+                    client
+                            + " is not connected to the nodes in reach, and "
+                            + String.join(", ", paths.silent().keySet())
+                            + " may have it",
+                    "See why that node does not answer: carillonctl node list");
+        } else {
+            add(
+                    "connection",
+                    Outcome.STOPS,
+                    client
+                            + " is not connected and has no session that waits for it"
+                            + paths.whyGone(client),
+                    "Check the client id, connect the client, or have it connect with a session"
+                            + " expiry so that messages wait");
+        }
+    }
+
+    private void refusedSubscription() {
+        paths.recent().stream()
+                .filter(decision -> decision.getOutcome().equals("subscription-refused"))
+                .findFirst()
+                .ifPresent(
+                        decision ->
+                                add(
+                                        "authorization",
+                                        Outcome.STOPS,
+                                        decision.getClientId()
+                                                + " asked for "
+                                                + decision.getTopic()
+                                                + " and was refused",
+                                        "See the reason code in its SUBACK, and the log of "
+                                                + decision.getNode()));
+    }
+
+    private String summary() {
+        String message = "A message to " + asked.getTopic();
+        String client = asked.getClientId();
+        Optional<Step> stop = first(Outcome.STOPS);
+        if (stop.isPresent()) {
+            return message + " does not reach " + client + ": " + stop.get().getText();
+        }
+        Optional<Step> unknown = first(Outcome.UNKNOWN);
+        if (unknown.isPresent()) {
+            return message + " may not reach " + client + ": " + unknown.get().getText();
+        }
+        String change = first(Outcome.CHANGES).map(step -> ", but " + step.getText()).orElse("");
+        return message + " reaches " + client + change;
+    }
+
+    private Optional<Step> first(Outcome outcome) {
+        return steps.stream().filter(step -> step.getOutcome() == outcome).findFirst();
+    }
+
+    private void add(String check, Outcome outcome, String text, String nextStep) {
+        steps.add(
+                Step.newBuilder()
+                        .setCheck(check)
+                        .setOutcome(outcome)
+                        .setText(text)
+                        .setNextStep(nextStep)
+                        .build());
+    }
+}

@@ -1,0 +1,131 @@
+package io.carillon.api.server;
+
+import com.google.rpc.Code;
+import io.carillon.api.BrokerControl;
+import io.carillon.api.Refused;
+import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.between.NodeQuestion;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** Asks nodes, all at once. Blocks; on virtual threads. */
+final class NodeFanOut {
+    private static final long TIMEOUT_MILLIS = 5_000;
+
+    /**
+     * What all nodes say, by their names.
+     *
+     * @param refusals of those that have no answer, with the reason
+     */
+    record Said(Map<String, NodeAnswer> answers, Map<String, Refused> refusals) {
+        /**
+         * This, unless no node can answer, however often it is asked.
+         *
+         * @throws Refused with what is wrong
+         */
+        Said understood() throws Refused {
+            for (Refused refusal : refusals.values()) {
+                if (answers.isEmpty() || refusal.code() == Code.INVALID_ARGUMENT) {
+                    throw refusal;
+                }
+            }
+            return this;
+        }
+    }
+
+    private final BrokerControl control;
+
+    NodeFanOut(BrokerControl control) {
+        this.control = control;
+    }
+
+    String self() {
+        return control.self();
+    }
+
+    /** The names of all nodes, in reach or not. */
+    List<String> names() {
+        return control.nodes();
+    }
+
+    /** Asks one node; waits five seconds at most, and no longer than the caller does. */
+    NodeAnswer ask(String node, NodeQuestion question) throws Refused {
+        return control.ask(node, question, timeoutMillis());
+    }
+
+    /** Asks all nodes the same; takes as long as the slowest, with the same limit. */
+    Said ask(NodeQuestion question) {
+        return ask(question, timeoutMillis());
+    }
+
+    /** The same with a limit of its own. */
+    Said ask(NodeQuestion question, long timeoutMillis) {
+        Map<String, Future<NodeAnswer>> asked = new LinkedHashMap<>();
+        try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (String node : control.nodes()) {
+                asked.put(node, askers.submit(() -> control.ask(node, question, timeoutMillis)));
+            }
+        } // all have answered by here
+        Map<String, NodeAnswer> answers = new TreeMap<>();
+        Map<String, Refused> refusals = new TreeMap<>();
+        asked.forEach((node, answer) -> take(node, answer, answers, refusals));
+        return new Said(answers, refusals);
+    }
+
+    private static long timeoutMillis() {
+        Deadline deadline = Context.current().getDeadline();
+        return deadline == null
+                ? TIMEOUT_MILLIS
+                : Math.clamp(deadline.timeRemaining(TimeUnit.MILLISECONDS), 1, TIMEOUT_MILLIS);
+    }
+
+    /**
+     * Asks for what one node has: a connection, or the leadership of a shard. The others refuse
+     * with FAILED_PRECONDITION.
+     *
+     * @param nowhere thrown if all do
+     * @throws Refused what that node says; UNAVAILABLE if it may be one that does not answer
+     */
+    NodeAnswer askHolder(NodeQuestion question, Refused nowhere) throws Refused {
+        Said said = ask(question);
+        for (NodeAnswer answer : said.answers().values()) {
+            return answer;
+        }
+        Refused reason = nowhere;
+        for (Refused refusal : said.refusals().values()) {
+            switch (refusal.code()) {
+                case FAILED_PRECONDITION -> {}
+                case UNAVAILABLE, DEADLINE_EXCEEDED -> reason = refusal;
+                default -> throw refusal;
+            }
+        }
+        throw reason;
+    }
+
+    private static void take(
+            String node,
+            Future<NodeAnswer> answer,
+            Map<String, NodeAnswer> answers,
+            Map<String, Refused> refusals) {
+        try {
+            answers.put(node, answer.get());
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof Refused refused)) {
+                throw new IllegalStateException("node " + node + " can't be asked", e.getCause());
+            }
+            refusals.put(node, refused);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while nodes were asked", e);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.carillon.cluster.lease;
+
+import io.carillon.cluster.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Since when nodes of the view have said another view than this node has. Times in milliseconds of
+ * one clock; for one thread.
+ */
+final class ViewConflicts {
+    /** What each said last, also of nodes that are not of the view. */
+    private final Map<NodeId, Long> words = new HashMap<>();
+
+    private final Map<NodeId, Long> since = new HashMap<>();
+
+    /** Another node has said its view. */
+    void said(NodeId by, long word, View view, long nowMillis) {
+        words.put(by, word);
+        if (view.names().contains(by)) {
+            compare(by, view, nowMillis);
+        }
+    }
+
+    /** This node has another view from now on. */
+    void changed(View view, NodeId self, long nowMillis) {
+        since.keySet().retainAll(view.names());
+        for (NodeId each : view.names()) {
+            if (!each.equals(self)) {
+                compare(each, view, nowMillis);
+            }
+        }
+    }
+
+    /** True if somebody has said another view for that time. */
+    boolean lasts(long millis, long nowMillis) {
+        return since.values().stream().anyMatch(from -> nowMillis - from >= millis);
+    }
+
+    private void compare(NodeId by, View view, long nowMillis) {
+        Long word = words.get(by);
+        if (word != null && word == view.word()) {
+            since.remove(by);
+        } else {
+            since.putIfAbsent(by, nowMillis);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.carillon.cluster.link.frame;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A part of a frame that is too large to go at once: how long the whole is, then the part. All
+ * parts of one frame come one after the other; only other frames' control goes between them.
+ */
+public record PartFrame(Frame whole, int from, int to) implements Frame {
+    private static final int HEADER_BYTES = 1 + Integer.BYTES;
+
+    @Override
+    public int lengthBytes() {
+        return HEADER_BYTES + to - from;
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+        out.write(
+                ByteBuffer.allocate(HEADER_BYTES)
+                        .put(FrameType.PART)
+                        .putInt(whole.lengthBytes())
+                        .array());
+        whole.writeTo(new Window(out, from, to));
+    }
+
+    /** Lets through what is written between two places. */
+    private static final class Window extends OutputStream {
+        private final OutputStream out;
+        private final int from;
+        private final int to;
+        private int at;
+
+        Window(OutputStream out, int from, int to) {
+            this.out = out;
+            this.from = from;
+            this.to = to;
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            if (at >= from && at < to) {
+                out.write(value);
+            }
+            at++;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            int first = Math.max(from - at, 0);
+            int end = Math.min(to - at, length);
+            if (first < end) {
+                out.write(bytes, offset + first, end - first);
+            }
+            at += length;
+        }
+    }
+
+    /** Cuts what one connection sends. On the links' loop. */
+    public static final class Cutter {
+        /** What is longer goes in parts of that length: a heartbeat waits for one at most. */
+        public static final int PART_BYTES = 1 << 20;
+
+        private final boolean cuts;
+        private @Nullable Frame whole;
+        private int at;
+
+        /**
+         * @param cuts whether the other end joins parts
+         */
+        public Cutter(boolean cuts) {
+            this.cuts = cuts;
+        }
+
+        /** The next part of what was begun, or null. */
+        public @Nullable Frame next() {
+            Frame begun = whole;
+            if (begun == null) {
+                return null;
+            }
+            int end = Math.min(begun.lengthBytes(), at + PART_BYTES);
+            Frame part = new PartFrame(begun, at, end);
+            at = end;
+            if (end == begun.lengthBytes()) {
+                whole = null;
+            }
+            return part;
+        }
+
+        /** Takes a frame; returns it, or its first part. */
+        public Frame begin(Frame frame) {
+            if (!cuts || frame.lengthBytes() <= PART_BYTES) {
+                return frame;
+            }
+            whole = frame;
+            at = 0;
+            Frame first = next();
+            return first == null ? frame : first;
+        }
+    }
+
+    /** Joins what comes over one connection. On the links' loop. */
+    public static final class Joiner {
+        private final int bytesMax;
+        private @Nullable ByteBuffer open;
+
+        /**
+         * @param bytesMax the largest frame
+         */
+        public Joiner(int bytesMax) {
+            this.bytesMax = bytesMax;
+        }
+
+        /**
+         * Takes a frame; returns the whole one that it is or completes, or null if more is to come.
+         *
+         * @throws FrameDamaged if it makes no sense
+         */
+        public @Nullable ByteBuffer join(ByteBuffer frame) throws FrameDamaged {
+            if (!frame.hasRemaining() || frame.get(frame.position()) != FrameType.PART) {
+                return frame;
+            }
+            if (frame.remaining() <= HEADER_BYTES) {
+                throw new FrameDamaged("a part without content");
+            }
+            frame.get();
+            int length = frame.getInt();
+            ByteBuffer whole = open;
+            if (whole == null) {
+                if (length < 1 || length > bytesMax) {
+                    throw new FrameDamaged(
+                            "a frame of " + length + " bytes; at most " + bytesMax + " are taken");
+                }
+                whole = ByteBuffer.allocate(length);
+                open = whole;
+            }
+            if (length != whole.capacity() || frame.remaining() > whole.remaining()) {
+                throw new FrameDamaged("a part of another frame than the one that has begun");
+            }
+            whole.put(frame);
+            if (whole.hasRemaining()) {
+                return null;
+            }
+            open = null;
+            return whole.flip();
+        }
+    }
+}

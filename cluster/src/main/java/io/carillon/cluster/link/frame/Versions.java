@@ -1,0 +1,21 @@
+package io.carillon.cluster.link.frame;
+
+import java.util.OptionalInt;
+
+/** The versions of the protocol that a node speaks. Two nodes use the highest that both do. */
+public record Versions(int min, int max) {
+    public static final Versions OURS = new Versions(2, 3);
+
+    /** From this version on large frames go in parts, so that any size is taken. */
+    public static final int PARTS = 3;
+
+    public OptionalInt highestCommon(Versions other) {
+        int common = Math.min(max, other.max);
+        return common >= Math.max(min, other.min) ? OptionalInt.of(common) : OptionalInt.empty();
+    }
+
+    @Override
+    public String toString() {
+        return min == max ? Integer.toString(min) : min + " to " + max;
+    }
+}

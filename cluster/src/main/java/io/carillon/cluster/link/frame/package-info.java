@@ -1,0 +1,5 @@
+/** The frames of a link and their bytes, and the connection that carries them. */
+@NullMarked
+package io.carillon.cluster.link.frame;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,295 @@
+package io.carillon.cluster.link.inbound;
+
+import io.carillon.cluster.link.frame.AnswersFrame;
+import io.carillon.cluster.link.frame.Control;
+import io.carillon.cluster.link.frame.Control.Ack;
+import io.carillon.cluster.link.frame.Control.Agreed;
+import io.carillon.cluster.link.frame.Control.Beat;
+import io.carillon.cluster.link.frame.Control.Hello;
+import io.carillon.cluster.link.frame.Control.Refusal;
+import io.carillon.cluster.link.frame.Control.Welcome;
+import io.carillon.cluster.link.frame.ControlCodec;
+import io.carillon.cluster.link.frame.Frame;
+import io.carillon.cluster.link.frame.FrameDamaged;
+import io.carillon.cluster.link.frame.FrameType;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.PartFrame;
+import io.carillon.cluster.link.frame.PeerConnection;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.message.Answers;
+import io.carillon.cluster.link.peer.FailureDetector;
+import io.carillon.cluster.link.peer.LinkContext;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A connection that a peer has opened: its hello, then its messages in, acknowledgements and
+ * answers out. On the links' loop.
+ */
+public final class InboundConnection implements PeerConnection.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link");
+
+    /**
+     * Who hangs is noticed over the connection that this node has opened. This one may be silent
+     * for longer: while a large body comes in over a slow network nothing else does.
+     */
+    private static final int SILENT_BEATS_MAX = 10 * LinkSettings.BEATS_PER_SILENCE;
+
+    /**
+     * An acknowledgement only frees the sender's memory: it may wait for more, so that a trickle of
+     * messages does not cost as many frames back. What came meanwhile is not sent again if the
+     * connection breaks: the next welcome says so.
+     */
+    private static final long ACK_MILLIS = 100;
+
+    private static final long ACK_BYTES = 256 << 10;
+
+    private final LinkContext context;
+    private final Receivers receivers;
+    private final PeerConnection connection;
+    private final Function<Hello, Receiver> newReceiver;
+    private final Consumer<InboundConnection> whenClosed;
+    private final PartFrame.Joiner joiner;
+    private final Answers answers;
+    private PartFrame.Cutter cutter = new PartFrame.Cutter(false);
+    private FailureDetector silence = new FailureDetector(LinkSettings.BEATS_PER_SILENCE);
+    private @Nullable Receiver receiver;
+
+    /** One that is not answered, since the wire was full; an earlier one needs no answer. */
+    private @Nullable Beat lastBeat;
+
+    private boolean closed;
+    private boolean reading;
+    private boolean ackAsked;
+    private boolean sentSinceBeat;
+    private long acknowledged;
+    private long unacknowledgedBytes;
+
+    public InboundConnection(
+            LinkContext context,
+            Receivers receivers,
+            PeerConnection connection,
+            Function<Hello, Receiver> newReceiver,
+            Consumer<InboundConnection> whenClosed) {
+        this.context = context;
+        this.receivers = receivers;
+        this.connection = connection;
+        this.newReceiver = newReceiver;
+        this.whenClosed = whenClosed;
+        this.joiner = new PartFrame.Joiner(context.settings().frameBytesMax());
+        this.answers =
+                new Answers(
+                        context.settings().bodyBytesMax(), () -> context.post(this::sendAnswers));
+        read();
+    }
+
+    /** Whether it has not said who it is. */
+    public boolean isStranger() {
+        return receiver == null;
+    }
+
+    @Override
+    public void received(ByteBuffer frame) {
+        if (closed) {
+            return;
+        }
+        reading = false;
+        silence.broken();
+        try {
+            if (!frame.hasRemaining()) {
+                throw new FrameDamaged("an empty frame");
+            }
+            Receiver to = receiver;
+            ByteBuffer whole = to == null ? frame : joiner.join(frame);
+            if (whole != null) {
+                take(to, whole);
+            }
+        } catch (FrameDamaged e) {
+            LOG.warn("{} sends what makes no sense: {}", connection.remote(), e.getMessage());
+            close("it sends what makes no sense");
+        }
+        read();
+    }
+
+    private void take(@Nullable Receiver to, ByteBuffer frame) throws FrameDamaged {
+        if (to != null && frame.get(frame.position()) == FrameType.MESSAGES) {
+            int bytes = frame.remaining();
+            frame.get();
+            to.take(frame, bytes, answers);
+        } else {
+            control(ControlCodec.decode(frame));
+        }
+    }
+
+    @Override
+    public void ready() {
+        if (!closed) {
+            answerBeat();
+            sendAck();
+            sendAnswers();
+        }
+    }
+
+    @Override
+    public void closed(String reason) {
+        if (!closed) {
+            LOG.debug("{} has closed: {}", connection.remote(), reason);
+            end();
+        }
+    }
+
+    /** Ends the connection. */
+    public void close(String reason) {
+        if (!closed) {
+            LOG.debug("the connection of {} is closed: {}", connection.remote(), reason);
+            end();
+            connection.close(null);
+        }
+    }
+
+    /** The handler is done with so much more. */
+    void progressed(long bytes) {
+        read();
+        Receiver from = receiver;
+        if (from == null || from.done() == acknowledged) {
+            return; // nothing of it was kept
+        }
+        unacknowledgedBytes += bytes;
+        if (unacknowledgedBytes >= ACK_BYTES) {
+            sendAck();
+        } else if (!ackAsked) {
+            ackAsked = true;
+            context.loop().schedule(ACK_MILLIS, this::sendAckInTime);
+        }
+    }
+
+    /** The heartbeat of this node. */
+    public void beat() {
+        if (!reading) {
+            silence.broken(); // it is not listened to
+        } else if (silence.beat()) {
+            close("it says nothing");
+            return;
+        }
+        Receiver from = receiver;
+        if (from != null && !sentSinceBeat && connection.isReady()) {
+            send(from.done());
+        }
+        sentSinceBeat = false;
+    }
+
+    private void control(Control control) throws FrameDamaged {
+        switch (control) {
+            case Hello hello when receiver == null -> hello(hello);
+            case Refusal refusal -> {
+                context.refusals().tell(refusal, connection.remote(), true);
+                close("it refuses this node");
+            }
+            case Beat beat when receiver != null -> {
+                lastBeat = beat;
+                answerBeat();
+            }
+            case Hello _, Welcome _, Ack _, Beat _, Agreed _ ->
+                    throw new FrameDamaged("a frame out of place: " + control);
+        }
+    }
+
+    private void answerBeat() {
+        Beat beat = lastBeat;
+        Receiver from = receiver;
+        if (beat == null || from == null || !connection.isReady()) {
+            return;
+        }
+        lastBeat = null;
+        LinkIdentity peer = from.identity();
+        if (context.pulse().agrees(peer.node(), peer.incarnation(), beat.word())) {
+            sentSinceBeat = true;
+            connection.send(ControlCodec.encode(new Agreed(beat.saidMillis(), beat.word())));
+        }
+    }
+
+    private void hello(Hello hello) {
+        Refusal refusal = context.handshake().judge(hello, receivers.known(hello.from().node()));
+        if (refusal != null) {
+            context.refusals().tell(refusal, connection.remote(), false);
+            end();
+            connection.close(ControlCodec.encode(refusal));
+            return;
+        }
+        int version = context.versions().highestCommon(hello.versions()).orElseThrow();
+        boolean joinsParts = version >= Versions.PARTS;
+        cutter = new PartFrame.Cutter(joinsParts);
+        if (!joinsParts) {
+            answers.limit(context.settings().earlierBodyBytesMax());
+        }
+        Receiver to = receivers.of(hello, newReceiver);
+        receiver = to;
+        connection.known();
+        silence = new FailureDetector(SILENT_BEATS_MAX);
+        to.connected(this, hello.attempt());
+        acknowledged = to.done();
+        connection.send(
+                ControlCodec.encode(
+                        new Welcome(version, context.self(), to.received(), to.done())));
+    }
+
+    private void read() {
+        boolean full = receiver != null && receiver.isFull();
+        if (!closed && !reading && !full) {
+            reading = true;
+            connection.request();
+        }
+    }
+
+    private void sendAckInTime() {
+        ackAsked = false;
+        sendAck();
+    }
+
+    private void sendAck() {
+        Receiver from = receiver;
+        if (!closed && from != null && from.done() > acknowledged && connection.isReady()) {
+            send(from.done());
+        }
+    }
+
+    private void send(long done) {
+        acknowledged = done;
+        unacknowledgedBytes = 0;
+        sentSinceBeat = true;
+        connection.send(ControlCodec.encode(new Ack(done)));
+    }
+
+    private void sendAnswers() {
+        answers.sendBegins();
+        while (!closed && connection.isReady()) {
+            Frame next = cutter.next();
+            if (next == null) {
+                AnswersFrame frame = answers.poll();
+                if (frame == null) {
+                    return;
+                }
+                next = cutter.begin(frame);
+            }
+            sentSinceBeat = true;
+            connection.send(next);
+        }
+        LinkSettings settings = context.settings();
+        if (answers.bytes() > settings.keptBytesMax() + settings.bodyBytesMax()) {
+            close("it does not take its answers");
+        }
+    }
+
+    private void end() {
+        closed = true;
+        if (receiver != null) {
+            receiver.disconnected(this);
+        }
+        whenClosed.accept(this);
+    }
+}

@@ -1,0 +1,170 @@
+package io.carillon.cluster.link.inbound;
+
+import io.carillon.cluster.link.frame.Control.Hello;
+import io.carillon.cluster.link.frame.FrameDamaged;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.message.Answers;
+import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.link.message.MessagesFrame;
+import io.carillon.cluster.link.peer.KnownPeer;
+import io.carillon.cluster.link.peer.LinkContext;
+import io.carillon.cluster.link.peer.LinkCounters;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The receiving half of a link: what has come from one start of a peer, over one connection after
+ * another. On the links' loop where not said otherwise.
+ */
+public final class Receiver {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link");
+
+    /** For so long after its last sign a node's name is not given to another disk. */
+    private static final long NAME_MILLIS = 10_000;
+
+    private final LinkContext context;
+    private final PeerHandler handler;
+    private final LinkIdentity identity;
+    private final long series;
+    private final LinkCounters counters;
+    private final ArrayDeque<Batch> open = new ArrayDeque<>();
+    private final AtomicBoolean collectAsked = new AtomicBoolean();
+    private long attempt;
+    private @Nullable InboundConnection connection;
+    private long received;
+    private long done;
+    private long openBytes;
+    private long quietMillis;
+
+    public Receiver(LinkContext context, PeerHandler handler, Hello hello, LinkCounters counters) {
+        this.context = context;
+        this.handler = handler;
+        this.identity = hello.from();
+        this.series = hello.series();
+        this.attempt = hello.attempt();
+        this.counters = counters;
+    }
+
+    LinkIdentity identity() {
+        return identity;
+    }
+
+    long received() {
+        return received;
+    }
+
+    long done() {
+        return done;
+    }
+
+    KnownPeer known() {
+        boolean holdsName = connection != null || quietMillis < NAME_MILLIS;
+        return new KnownPeer(identity, series, attempt, holdsName);
+    }
+
+    boolean isConnected() {
+        return connection != null;
+    }
+
+    /** Whether this goes on with what is received here. */
+    boolean isContinuedBy(Hello hello) {
+        return identity.equals(hello.from()) && series == hello.series();
+    }
+
+    /** Goes on over another connection; the former one is of no use any more. */
+    void connected(InboundConnection next, long nextAttempt) {
+        InboundConnection former = connection;
+        connection = next;
+        attempt = nextAttempt;
+        quietMillis = 0;
+        if (former != null) {
+            former.close("there is a later one");
+        }
+    }
+
+    void disconnected(InboundConnection from) {
+        if (connection == from) {
+            connection = null;
+        }
+    }
+
+    /** Another start of the peer, or another count, has taken this one's place. */
+    void replaced() {
+        InboundConnection former = connection;
+        connection = null;
+        if (former != null) {
+            former.close("node " + identity.node() + " has started anew");
+        }
+    }
+
+    void beat() {
+        if (connection == null) {
+            quietMillis += context.settings().beatMillis();
+        }
+    }
+
+    /** Whether so much is not done with that nothing more should come. */
+    boolean isFull() {
+        return openBytes >= context.settings().windowBytes();
+    }
+
+    /**
+     * Hands on what is new in a frame whose type byte is read already.
+     *
+     * @throws FrameDamaged if it makes no sense
+     */
+    void take(ByteBuffer frame, int frameBytes, Answers answers) throws FrameDamaged {
+        MessagesFrame.Read read = MessagesFrame.read(frame, received);
+        counters.bytesIn.add(frameBytes);
+        if (read.lastKept() >= read.firstKept()) {
+            received = Math.max(received, read.lastKept());
+        }
+        if (read.fresh().isEmpty()) {
+            return;
+        }
+        counters.messagesIn.add(read.fresh().size());
+        for (Message each : read.fresh()) {
+            if (each instanceof Message.Asked asked) {
+                asked.answerThrough(answers);
+            }
+        }
+        Batch batch = new Batch(this, read.fresh(), received, frameBytes);
+        open.add(batch);
+        openBytes += frameBytes;
+        try {
+            handler.received(batch);
+        } catch (RuntimeException e) {
+            // Else one bad message would stop all that comes after it.
+            LOG.error("a batch of node {} failed and is dropped", identity.node(), e);
+            batch.done();
+        }
+    }
+
+    /** Any thread. */
+    void batchDone() {
+        if (context.loop().isInside()) {
+            collect();
+        } else if (collectAsked.compareAndSet(false, true)) {
+            context.post(this::collect);
+        }
+    }
+
+    private void collect() {
+        collectAsked.set(false);
+        long bytes = 0;
+        Batch first;
+        while ((first = open.peek()) != null && first.isDone()) {
+            open.remove();
+            bytes += first.bytes();
+            done = first.lastKept();
+        }
+        openBytes -= bytes;
+        if (connection != null && bytes > 0) {
+            connection.progressed(bytes);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.carillon.cluster.link.inbound;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.frame.Control.Hello;
+import io.carillon.cluster.link.peer.KnownPeer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The receivers of all peers that have dialled this node. One that was forgotten hands its kept
+ * messages back to their sender. On the links' loop.
+ */
+public final class Receivers {
+    private static final int NODES_MAX = 1_024;
+
+    private final Map<NodeId, Receiver> receivers = new HashMap<>();
+
+    public @Nullable KnownPeer known(NodeId node) {
+        Receiver receiver = receivers.get(node);
+        return receiver == null ? null : receiver.known();
+    }
+
+    /** The receiver for whoever said hello; made if it is a new start, or a new count. */
+    Receiver of(Hello hello, Function<Hello, Receiver> make) {
+        NodeId node = hello.from().node();
+        Receiver last = receivers.get(node);
+        if (last != null && last.isContinuedBy(hello)) {
+            return last;
+        }
+        if (last != null) {
+            last.replaced();
+        } else if (receivers.size() >= NODES_MAX) {
+            receivers.values().removeIf(each -> !each.known().holdsName());
+        }
+        Receiver next = make.apply(hello);
+        receivers.put(node, next);
+        return next;
+    }
+
+    public void beat() {
+        receivers.values().forEach(Receiver::beat);
+    }
+}

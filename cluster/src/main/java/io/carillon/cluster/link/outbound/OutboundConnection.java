@@ -1,0 +1,163 @@
+package io.carillon.cluster.link.outbound;
+
+import io.carillon.cluster.link.frame.AnswersFrame;
+import io.carillon.cluster.link.frame.Control;
+import io.carillon.cluster.link.frame.Control.Ack;
+import io.carillon.cluster.link.frame.Control.Agreed;
+import io.carillon.cluster.link.frame.Control.Beat;
+import io.carillon.cluster.link.frame.Control.Hello;
+import io.carillon.cluster.link.frame.Control.Refusal;
+import io.carillon.cluster.link.frame.Control.Welcome;
+import io.carillon.cluster.link.frame.ControlCodec;
+import io.carillon.cluster.link.frame.Frame;
+import io.carillon.cluster.link.frame.FrameDamaged;
+import io.carillon.cluster.link.frame.FrameType;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.PartFrame;
+import io.carillon.cluster.link.frame.PeerConnection;
+import io.carillon.cluster.link.peer.FailureDetector;
+import io.carillon.cluster.link.peer.LinkCounters;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection that this node has opened to a peer: sends frames, says what comes, and notices
+ * when nothing does. Once hung up it is not heard any more. On the links' loop.
+ */
+final class OutboundConnection implements PeerConnection.Listener {
+
+    /** Who has opened it. */
+    interface Owner {
+        /** The peer accepts; {@link #up} is called if this node does, too. */
+        void welcomed(Welcome welcome) throws FrameDamaged;
+
+        void acknowledged(long done) throws FrameDamaged;
+
+        void agreed(Agreed answer);
+
+        void refused(Refusal refusal);
+
+        /** Frames may be sent again. Only while it is up. */
+        void ready();
+
+        /** It is of no use any more, and to be hung up. */
+        void lost(String reason);
+    }
+
+    private final Owner owner;
+    private final Calls calls;
+    private final LinkCounters counters;
+    private final FailureDetector silence = new FailureDetector(LinkSettings.BEATS_PER_SILENCE);
+    private final PartFrame.Joiner joiner;
+    private @Nullable PeerConnection connection;
+    private boolean up;
+
+    private OutboundConnection(Owner owner, Calls calls, LinkCounters counters, int frameBytesMax) {
+        this.joiner = new PartFrame.Joiner(frameBytesMax);
+        this.owner = owner;
+        this.calls = calls;
+        this.counters = counters;
+    }
+
+    /** Begins to connect, and says hello. */
+    static OutboundConnection dial(
+            PeerConnection.Dialer dialer,
+            InetSocketAddress address,
+            Hello hello,
+            Owner owner,
+            Calls calls,
+            LinkCounters counters,
+            int frameBytesMax) {
+        OutboundConnection dialled = new OutboundConnection(owner, calls, counters, frameBytesMax);
+        PeerConnection connection = dialer.dial(address, dialled);
+        dialled.connection = connection;
+        connection.send(ControlCodec.encode(hello));
+        connection.request();
+        return dialled;
+    }
+
+    /** From now on messages may be sent, and answers come. */
+    void up() {
+        up = true;
+    }
+
+    boolean isReady() {
+        return connection != null && connection.isReady();
+    }
+
+    void send(Frame frame) {
+        if (connection != null) {
+            counters.bytesOut.add(frame.lengthBytes());
+            connection.send(frame);
+        }
+    }
+
+    /** One heartbeat has passed; true if the peer has been silent for too many. */
+    boolean isSilent() {
+        return silence.beat();
+    }
+
+    /** Ends it, with a last frame if there is something to tell. */
+    void hangUp(@Nullable Frame last) {
+        PeerConnection former = connection;
+        connection = null;
+        if (former != null) {
+            former.close(last);
+        }
+    }
+
+    @Override
+    public void received(ByteBuffer frame) {
+        if (connection == null) {
+            return;
+        }
+        silence.broken();
+        try {
+            ByteBuffer whole = joiner.join(frame);
+            if (whole != null) {
+                read(whole);
+            }
+        } catch (FrameDamaged e) {
+            owner.lost("it sends what makes no sense: " + e.getMessage());
+        }
+        if (connection != null) {
+            connection.request();
+        }
+    }
+
+    private void read(ByteBuffer frame) throws FrameDamaged {
+        if (!frame.hasRemaining()) {
+            throw new FrameDamaged("an empty frame");
+        }
+        if (up && frame.get(frame.position()) == FrameType.ANSWERS) {
+            counters.bytesIn.add(frame.remaining());
+            frame.get();
+            AnswersFrame.read(frame).forEach(calls::answered);
+            return;
+        }
+        Control control = ControlCodec.decode(frame);
+        switch (control) {
+            case Welcome welcome when !up -> owner.welcomed(welcome);
+            case Ack ack when up -> owner.acknowledged(ack.done());
+            case Agreed agreed when up -> owner.agreed(agreed);
+            case Refusal refusal -> owner.refused(refusal);
+            case Hello _, Welcome _, Ack _, Beat _, Agreed _ ->
+                    throw new FrameDamaged("a frame out of place: " + control);
+        }
+    }
+
+    @Override
+    public void ready() {
+        if (connection != null && up) {
+            owner.ready();
+        }
+    }
+
+    @Override
+    public void closed(String reason) {
+        if (connection != null) {
+            owner.lost(reason);
+        }
+    }
+}

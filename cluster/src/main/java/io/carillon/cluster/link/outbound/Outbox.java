@@ -1,0 +1,129 @@
+package io.carillon.cluster.link.outbound;
+
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.message.Outgoing;
+import io.carillon.cluster.link.message.ReliableMessage;
+import io.carillon.loop.AnyThread;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queue for one peer: any thread adds, the links' loop takes. Counts the bytes of kept messages
+ * until they are acknowledged, of all others until they are written.
+ */
+@AnyThread
+public final class Outbox {
+    private final LinkSettings settings;
+    private final Queue<Outgoing> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicLong keptBytes = new AtomicLong();
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final AtomicBoolean drainAsked = new AtomicBoolean();
+    private volatile boolean up;
+    private volatile boolean closed;
+
+    /** No drain is of use: the peer is down, or the wire will say when it is ready. */
+    private volatile boolean blocked = true;
+
+    public Outbox(LinkSettings settings) {
+        this.settings = settings;
+    }
+
+    /** False if it is not taken: too much waits, or the peer was given up. */
+    public boolean offer(ReliableMessage message) {
+        int cost = message.costBytes();
+        if (closed || !admit(keptBytes, cost, settings.keptBytesMax())) {
+            return false;
+        }
+        queue.add(message);
+        return true;
+    }
+
+    /** False if it is not taken: the peer is down, or too much waits. */
+    public boolean offerLossy(Outgoing message) {
+        int cost = message.costBytes();
+        if (!up || !admit(waitingBytes, cost, settings.lossyBytesMax())) {
+            return false;
+        }
+        queue.add(message);
+        return true;
+    }
+
+    public boolean isUp() {
+        return up;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    public long keptBytes() {
+        return keptBytes.get();
+    }
+
+    public long waitingBytes() {
+        return waitingBytes.get();
+    }
+
+    public boolean congested() {
+        return keptBytes.get() >= settings.congestedBytes();
+    }
+
+    /** Whether the caller should have it drained: there is something, and nobody else does. */
+    public boolean asksForDrain() {
+        return !blocked && !queue.isEmpty() && drainAsked.compareAndSet(false, true);
+    }
+
+    /** Takes the next message out; it counts until it has {@link #left}. On the links' loop. */
+    @Nullable Outgoing poll() {
+        return queue.poll();
+    }
+
+    /** A message is sent or dropped; kept ones count until they are {@link #freed}. */
+    void left(Outgoing message) {
+        if (!(message instanceof ReliableMessage)) {
+            waitingBytes.addAndGet(-message.costBytes());
+        }
+    }
+
+    /** What comes from now on is not in this drain for sure. On the links' loop. */
+    void drainBegins() {
+        drainAsked.set(false);
+    }
+
+    /** Kept messages have left. On the links' loop. */
+    void freed(long bytes) {
+        keptBytes.addAndGet(-bytes);
+    }
+
+    /** On the links' loop. */
+    void setUp(boolean nowUp) {
+        up = nowUp;
+        blocked = !nowUp;
+    }
+
+    /** On the links' loop. */
+    void setBlocked(boolean nowBlocked) {
+        blocked = nowBlocked;
+    }
+
+    /** Takes nothing any more. On the links' loop. */
+    void close() {
+        closed = true;
+        setUp(false);
+    }
+
+    /**
+     * A large body is taken while half of the bound is free, so that a small one shuts out none.
+     */
+    private static boolean admit(AtomicLong bytes, int cost, long max) {
+        long sum = bytes.addAndGet(cost);
+        if (sum > max && sum - cost > max / 2) {
+            bytes.addAndGet(-cost);
+            return false;
+        }
+        return true;
+    }
+}

@@ -1,0 +1,162 @@
+package io.carillon.cluster.link.outbound;
+
+import io.carillon.cluster.link.frame.FrameDamaged;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.message.CallFailed;
+import io.carillon.cluster.link.message.MessagesFrame;
+import io.carillon.cluster.link.message.Outgoing;
+import io.carillon.cluster.link.message.ReliableMessage;
+import io.carillon.cluster.link.peer.LinkCounters;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Messages and calls on their way to a peer, in order: kept messages that wait, then what is in the
+ * {@link Outbox}. On the links' loop.
+ */
+final class SendQueue {
+    private final Outbox outbox;
+    private final Calls calls;
+    private final LinkCounters counters;
+    private final Consumer<Outgoing> aside;
+    private final RetransmitBuffer kept = new RetransmitBuffer();
+
+    /** What others have passed, before what is in the outbox. */
+    private final ArrayDeque<Outgoing> passed = new ArrayDeque<>();
+
+    /**
+     * @param aside told of each message that is too large for the peer and will not be sent
+     */
+    SendQueue(Outbox outbox, Calls calls, LinkCounters counters, Consumer<Outgoing> aside) {
+        this.outbox = outbox;
+        this.calls = calls;
+        this.counters = counters;
+        this.aside = aside;
+    }
+
+    /**
+     * A frame of what is there; null if nothing is.
+     *
+     * @param bodyBytesMax the largest body that the peer takes
+     */
+    @Nullable MessagesFrame nextFrame(int bodyBytesMax) {
+        long first = kept.next();
+        List<Outgoing> messages = new ArrayList<>();
+        long bytes = 0;
+        Outgoing next;
+        while (bytes < LinkSettings.FRAME_BYTES && (next = next(bodyBytesMax)) != null) {
+            boolean overdue =
+                    next instanceof Outgoing.Question question && !calls.sending(question.call());
+            if (!overdue) {
+                messages.add(next);
+                bytes += next.costBytes();
+            }
+        }
+        return messages.isEmpty() ? null : new MessagesFrame(first, messages);
+    }
+
+    /** A frame of what passes the large one that is under way; null if nothing does. */
+    @Nullable MessagesFrame passingFrame() {
+        List<Outgoing> passing = new ArrayList<>();
+        Outgoing next;
+        while ((next = outbox.poll()) != null) {
+            if (next instanceof Outgoing.Lossy lossy && lossy.passes()) {
+                outbox.left(next);
+                passing.add(next);
+            } else {
+                passed.add(next);
+            }
+        }
+        return passing.isEmpty() ? null : new MessagesFrame(kept.next(), passing);
+    }
+
+    /** Nothing can be sent now: of what is in the outbox only kept messages are of use. */
+    void settle() {
+        Outgoing next;
+        while ((next = pollNew()) != null) {
+            switch (next) {
+                case ReliableMessage message -> kept.add(message);
+                case Outgoing.Lossy _ -> counters.droppedLossy.increment();
+                case Outgoing.Question question ->
+                        calls.fail(question.call(), CallFailed.Reason.DOWN, "it is not connected");
+            }
+        }
+    }
+
+    /** Whether that can be what the peer has received and is done with. */
+    boolean agrees(long peerReceived, long peerDone) {
+        return kept.agrees(peerReceived, peerDone);
+    }
+
+    /**
+     * The peer is done with all kept messages up to there.
+     *
+     * @throws FrameDamaged if they were not sent
+     */
+    void acknowledge(long upTo) throws FrameDamaged {
+        outbox.freed(kept.acknowledge(upTo));
+    }
+
+    /**
+     * Goes on where the peer was.
+     *
+     * @throws FrameDamaged if it cannot have been there
+     */
+    void resume(long peerReceived, long peerDone) throws FrameDamaged {
+        acknowledge(peerDone);
+        counters.resent.add(kept.resendAfter(peerReceived));
+    }
+
+    /** Takes all kept messages that the peer is not done with, and begins to count anew. */
+    List<ReliableMessage> takeAll() {
+        List<ReliableMessage> all = kept.takeAll();
+        long bytes = 0;
+        for (ReliableMessage each : all) {
+            bytes += each.costBytes();
+        }
+        outbox.freed(bytes);
+        counters.returned.add(all.size());
+        return all;
+    }
+
+    private @Nullable Outgoing next(int bodyBytesMax) {
+        Outgoing next;
+        while ((next = poll()) != null && next.body().length > bodyBytesMax) {
+            putAside(next, bodyBytesMax);
+        }
+        if (next instanceof ReliableMessage message) {
+            kept.sending(message);
+        }
+        return next;
+    }
+
+    private @Nullable Outgoing poll() {
+        ReliableMessage waiting = kept.poll();
+        return waiting == null ? pollNew() : waiting;
+    }
+
+    private @Nullable Outgoing pollNew() {
+        Outgoing next = passed.isEmpty() ? outbox.poll() : passed.remove();
+        if (next != null) {
+            outbox.left(next);
+        }
+        return next;
+    }
+
+    private void putAside(Outgoing message, int bodyBytesMax) {
+        counters.tooLarge.increment();
+        switch (message) {
+            case ReliableMessage _ -> outbox.freed(message.costBytes());
+            case Outgoing.Lossy _ -> {}
+            case Outgoing.Question question ->
+                    calls.fail(
+                            question.call(),
+                            CallFailed.Reason.REFUSED,
+                            "it takes at most " + bodyBytesMax + " bytes");
+        }
+        aside.accept(message);
+    }
+}

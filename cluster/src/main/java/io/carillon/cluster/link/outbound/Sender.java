@@ -1,0 +1,387 @@
+package io.carillon.cluster.link.outbound;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.frame.Control.Agreed;
+import io.carillon.cluster.link.frame.Control.Beat;
+import io.carillon.cluster.link.frame.Control.Hello;
+import io.carillon.cluster.link.frame.Control.Refusal;
+import io.carillon.cluster.link.frame.Control.Welcome;
+import io.carillon.cluster.link.frame.ControlCodec;
+import io.carillon.cluster.link.frame.Frame;
+import io.carillon.cluster.link.frame.FrameDamaged;
+import io.carillon.cluster.link.frame.LinkIdentity;
+import io.carillon.cluster.link.frame.PartFrame;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.message.Call;
+import io.carillon.cluster.link.message.MessagesFrame;
+import io.carillon.cluster.link.message.Outgoing;
+import io.carillon.cluster.link.message.ReliableMessage;
+import io.carillon.cluster.link.peer.HeartbeatPayload;
+import io.carillon.cluster.link.peer.KnownPeer;
+import io.carillon.cluster.link.peer.LinkContext;
+import io.carillon.cluster.link.peer.LinkCounters;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The sending half of a link: dials a peer, over and over, and sends it what is in the {@link
+ * Outbox}. On the links' loop.
+ */
+public final class Sender implements OutboundConnection.Owner {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.link");
+
+    private static final int STABLE_BEATS = 2;
+
+    private enum State {
+        WAITING,
+        DIALLING,
+        UP,
+        GIVEN_UP
+    }
+
+    private final NodeId peer;
+    private final LinkContext context;
+    private final Function<NodeId, @Nullable KnownPeer> knownPeers;
+    private final Outbox outbox;
+    private final Calls calls;
+    private final LinkCounters counters;
+    private final SendQueue outflow;
+    private final Redial redial;
+    private final BodyLimit limit;
+
+    private State state = State.WAITING;
+    private InetSocketAddress address;
+    private long series;
+    private @Nullable LinkIdentity known;
+    private @Nullable OutboundConnection connection;
+    private PartFrame.Cutter cutter = new PartFrame.Cutter(false);
+    private boolean dialled;
+    private boolean toldUnreachable;
+    private boolean toldTooLarge;
+    private int upBeats;
+
+    /** A heartbeat waits for the wire: it goes before all that the wire is too full for. */
+    private boolean sayDue;
+
+    /** The last heartbeat, by the clock that goes with it and by one that is finer. */
+    private long saidMillis;
+
+    private long saidNanos;
+
+    public Sender(
+            NodeId peer,
+            InetSocketAddress address,
+            LinkContext context,
+            Function<NodeId, @Nullable KnownPeer> knownPeers,
+            Outbox outbox,
+            Calls calls,
+            LinkCounters counters) {
+        this.peer = peer;
+        this.address = address;
+        this.context = context;
+        this.knownPeers = knownPeers;
+        this.outbox = outbox;
+        this.calls = calls;
+        this.counters = counters;
+        this.outflow = new SendQueue(outbox, calls, counters, this::putAside);
+        this.limit = new BodyLimit(context.settings());
+        this.redial = new Redial(context.settings(), context.random(), context.loop(), this::dial);
+        this.series = context.numbers().incrementAndGet();
+    }
+
+    public NodeId peer() {
+        return peer;
+    }
+
+    /** Dials the peer there from now on; a connection that stands remains. */
+    public void dialAt(InetSocketAddress where) {
+        boolean moved = !where.equals(address);
+        address = where;
+        boolean dialsAnyway = dialled && (!moved || state == State.UP);
+        if (!dialsAnyway && state != State.GIVEN_UP) {
+            dialled = true;
+            redial.reset();
+            toldUnreachable = false;
+            dial();
+        }
+    }
+
+    /** Ends for good; what is kept goes back. */
+    public void giveUp() {
+        boolean wasUp = state == State.UP;
+        state = State.GIVEN_UP;
+        outbox.close();
+        hangUp(null);
+        calls.failSent("it was given up");
+        if (wasUp) {
+            context.listener().down(peer, "it was given up");
+        }
+        outflow.settle();
+        handBack();
+    }
+
+    /** A call is in the outbox. */
+    public void asked(Call call, long timeoutMillis) {
+        calls.limit(call, timeoutMillis);
+        drain();
+    }
+
+    /** Sends what is there, as far as the wire takes it. */
+    public void drain() {
+        outbox.drainBegins();
+        OutboundConnection to = connection;
+        if (state != State.UP || to == null) {
+            outflow.settle();
+            if (state == State.GIVEN_UP) {
+                handBack();
+            }
+            return;
+        }
+        while (to.isReady()) {
+            Frame next = cutter.next();
+            if (next == null) {
+                next = beginFrame();
+            } else {
+                sendPassing(to);
+            }
+            if (next == null) {
+                return;
+            }
+            to.send(next);
+        }
+        outbox.setBlocked(true);
+    }
+
+    private @Nullable Frame beginFrame() {
+        MessagesFrame frame = outflow.nextFrame(limit.bytesMax());
+        if (frame == null) {
+            return null;
+        }
+        count(frame);
+        limit.sent(frame);
+        return cutter.begin(frame);
+    }
+
+    private void sendPassing(OutboundConnection to) {
+        MessagesFrame frame = outflow.passingFrame();
+        if (frame != null) {
+            count(frame);
+            to.send(frame);
+        }
+    }
+
+    private void count(MessagesFrame frame) {
+        counters.framesOut.increment();
+        counters.messagesOut.add(frame.messages());
+    }
+
+    private void putAside(Outgoing message) {
+        if (!toldTooLarge) {
+            toldTooLarge = true;
+            LOG.warn(
+                    "a message of {} bytes for {} is not sent, nor are others of that size: it"
+                            + " takes at most {}, being of an earlier release; upgrade it, or raise its"
+                            + " mqtt.maxPacketSize",
+                    message.body().length,
+                    described(),
+                    limit.bytesMax());
+        }
+        if (!(message instanceof Outgoing.Question)) { // whoever asks is told anyway
+            context.listener().tooLarge(peer, message.kind(), message.body());
+        }
+    }
+
+    /** The heartbeat of this node. */
+    public void beat() {
+        switch (state) {
+            case WAITING -> outflow.settle();
+            case GIVEN_UP -> {}
+            case DIALLING -> {
+                if (isSilent()) {
+                    lost("it does not answer");
+                }
+            }
+            case UP -> {
+                if (isSilent()) {
+                    lost("it says nothing for " + context.settings().silenceMillisMax() + " ms");
+                } else {
+                    beatWhileUp();
+                }
+            }
+        }
+    }
+
+    private boolean isSilent() {
+        return connection != null && connection.isSilent();
+    }
+
+    private void beatWhileUp() {
+        if (++upBeats == STABLE_BEATS) {
+            redial.reset();
+        }
+        drain();
+        say();
+    }
+
+    /** Sends a heartbeat if the peer is up, as soon as the wire takes one. */
+    public void say() {
+        OutboundConnection to = connection;
+        if (state != State.UP || to == null) {
+            return;
+        }
+        sayDue = !to.isReady();
+        if (!sayDue) {
+            HeartbeatPayload pulse = context.pulse();
+            saidMillis = pulse.nowMillis();
+            saidNanos = System.nanoTime();
+            limit.beat();
+            to.send(ControlCodec.encode(new Beat(saidMillis, pulse.wordFor(peer))));
+        }
+    }
+
+    @Override
+    public void agreed(Agreed answer) {
+        if (answer.saidMillis() == saidMillis) {
+            counters.roundTrips.add(System.nanoTime() - saidNanos);
+        }
+        context.pulse().agreed(peer, answer.word(), answer.saidMillis());
+    }
+
+    private void dial() {
+        hangUp(null);
+        state = State.DIALLING;
+        long attempt = context.numbers().incrementAndGet();
+        connection =
+                OutboundConnection.dial(
+                        context.dialer(),
+                        address,
+                        new Hello(context.versions(), context.self(), peer, series, attempt),
+                        this,
+                        calls,
+                        counters,
+                        context.settings().frameBytesMax());
+    }
+
+    @Override
+    public void acknowledged(long done) throws FrameDamaged {
+        outflow.acknowledge(done);
+    }
+
+    @Override
+    public void refused(Refusal refusal) {
+        context.refusals().tell(refusal, described(), true);
+        refused();
+    }
+
+    @Override
+    public void ready() {
+        outbox.setBlocked(false);
+        if (sayDue) {
+            say();
+        }
+        drain();
+    }
+
+    @Override
+    public void welcomed(Welcome welcome) throws FrameDamaged {
+        Refusal refusal = context.handshake().judge(welcome, peer, knownPeers.apply(peer));
+        if (refusal != null) {
+            context.refusals().tell(refusal, described(), false);
+            hangUp(ControlCodec.encode(refusal));
+            refused();
+            return;
+        }
+        LinkIdentity before = known;
+        LinkIdentity now = welcome.from();
+        outflow.settle();
+        if (before != null && !before.equals(now)) {
+            handBack();
+        }
+        if (!outflow.agrees(welcome.received(), welcome.done())) {
+            // It was forgotten there how far it got.
+            series = context.numbers().incrementAndGet();
+            handBack();
+            lost("it does not know what it has received");
+            return;
+        }
+        known = now;
+        boolean joinsParts = welcome.version() >= Versions.PARTS;
+        cutter = new PartFrame.Cutter(joinsParts);
+        limit.connected(joinsParts, !now.equals(before));
+        outflow.resume(welcome.received(), welcome.done());
+        up(now);
+    }
+
+    private void up(LinkIdentity now) {
+        state = State.UP;
+        upBeats = 0;
+        toldUnreachable = false;
+        toldTooLarge = false;
+        counters.connects.increment();
+        if (connection != null) {
+            connection.up();
+        }
+        LOG.info("{} is connected, {}", described(), now.incarnation());
+        outbox.setUp(true);
+        context.listener().up(peer, now.incarnation());
+        drain();
+    }
+
+    private void refused() {
+        disconnected("it and this node refuse each other", redial::afterRefusal);
+    }
+
+    @Override
+    public void lost(String reason) {
+        disconnected(reason, redial::soon);
+    }
+
+    private void disconnected(String reason, Runnable dialAgain) {
+        boolean wasUp = state == State.UP;
+        hangUp(null);
+        state = State.WAITING;
+        outbox.setUp(false);
+        calls.failSent(reason);
+        outflow.settle();
+        dialAgain.run();
+        if (wasUp) {
+            toldUnreachable = true;
+            LOG.warn("{} is not connected any more, and tried again: {}", described(), reason);
+            if (limit.lost()) {
+                LOG.warn(
+                        "{} has broken the connection at a large message: it gets none above"
+                                + " {} bytes from now on",
+                        described(),
+                        limit.bytesMax());
+            }
+            context.listener().down(peer, reason);
+        } else if (!toldUnreachable) {
+            toldUnreachable = true;
+            LOG.warn("{} is not reached, and tried again: {}", described(), reason);
+        }
+    }
+
+    private void hangUp(@Nullable Frame last) {
+        OutboundConnection former = connection;
+        connection = null;
+        redial.cancel();
+        if (former != null) {
+            former.hangUp(last);
+        }
+    }
+
+    private void handBack() {
+        List<ReliableMessage> all = outflow.takeAll();
+        if (!all.isEmpty()) {
+            context.listener().returned(peer, all);
+        }
+    }
+
+    private String described() {
+        return "node " + peer + " at " + address;
+    }
+}

@@ -1,0 +1,131 @@
+package io.carillon.cluster.replication.raft.adapter;
+
+import io.carillon.cluster.replication.raft.group.GroupMember;
+import io.carillon.cluster.replication.raft.message.Message;
+import io.carillon.cluster.replication.raft.message.Outbox;
+import io.carillon.cluster.replication.raft.store.WriteGate;
+import io.microraft.RaftEndpoint;
+import io.microraft.model.message.AppendEntriesFailureResponse;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.InstallSnapshotRequest;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.TriggerLeaderElectionRequest;
+import io.microraft.model.message.VoteRequest;
+import io.microraft.model.message.VoteResponse;
+import io.microraft.transport.Transport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * MicroRaft's way out. A vote or an acknowledgement is a promise about what this node's disk holds,
+ * so it is held back until the disk does. A leader's requests promise nothing: they leave at once,
+ * and all disks work at the same time.
+ */
+public final class GatedTransport implements Transport {
+    private final Outbox outbox;
+    private final WriteGate gate;
+    private final LongSupplier lastLogIndex;
+    private final BooleanSupplier heartbeat;
+    private final Resends resends;
+    private final ElectionTimer electionTimer;
+    private final boolean mayBeginEmpty;
+    private final BooleanSupplier isInstalling;
+    private final boolean holdsBack;
+
+    /**
+     * @param heartbeat whether followers are to be told what is committed, though nothing new is
+     * @param mayBeginEmpty whether a replica without state and log may lead: not if others of the
+     *     group begin with a state
+     * @param isInstalling true while the replica has no state: it can't lead, whatever its log has
+     * @param holdsBack false breaks Raft; for the test that shows that the simulator notices
+     */
+    public GatedTransport(
+            Outbox outbox,
+            WriteGate gate,
+            LongSupplier lastLogIndex,
+            BooleanSupplier heartbeat,
+            Resends resends,
+            ElectionTimer electionTimer,
+            boolean mayBeginEmpty,
+            BooleanSupplier isInstalling,
+            boolean holdsBack) {
+        this.outbox = outbox;
+        this.gate = gate;
+        this.lastLogIndex = lastLogIndex;
+        this.heartbeat = heartbeat;
+        this.resends = resends;
+        this.electionTimer = electionTimer;
+        this.mayBeginEmpty = mayBeginEmpty;
+        this.isInstalling = isInstalling;
+        this.holdsBack = holdsBack;
+    }
+
+    @Override
+    public void send(RaftEndpoint target, RaftMessage message) {
+        GroupMember to = (GroupMember) target;
+        boolean stands = message instanceof PreVoteRequest || message instanceof VoteRequest;
+        boolean isEmpty = !mayBeginEmpty && lastLogIndex.getAsLong() == 0;
+        if (stands && (isEmpty || isInstalling.getAsBoolean())) {
+            outbox.ask(to); // it has heard from no leader: the others may have gone on
+            return;
+        }
+        if (message instanceof PreVoteRequest && electionTimer.isRunning()) {
+            return;
+        }
+        if (message instanceof VoteResponse vote && vote.isGranted()) {
+            electionTimer.restart();
+        }
+        if (isNewsOnly(message) && !heartbeat.getAsBoolean()) {
+            return;
+        }
+        if (message instanceof AppendEntriesRequest request && resends.isTooSoon(to, request)) {
+            return;
+        }
+        long hint = message instanceof AppendEntriesFailureResponse ? lastLogIndex.getAsLong() : 0;
+        Message.Raft sent = new Message.Raft(message, hint);
+        boolean promises =
+                !(message instanceof AppendEntriesRequest)
+                        && !(message instanceof InstallSnapshotRequest)
+                        && !(message instanceof TriggerLeaderElectionRequest);
+        if (promises && holdsBack) {
+            boolean mayWait = isSignOfLife(message);
+            gate.whenDurable(
+                    () -> {
+                        if (mayWait) {
+                            outbox.addLazily(to, sent);
+                        } else {
+                            outbox.add(to, sent);
+                        }
+                    });
+        } else {
+            outbox.add(to, sent);
+        }
+    }
+
+    /**
+     * A leader tells each follower at once that an entry is committed. Nobody there waits for it:
+     * it goes with the next entry, or the next heartbeat, and a message that is alone on its way
+     * costs half the frames. An answer that the leader counts on has a number.
+     */
+    private static boolean isNewsOnly(RaftMessage message) {
+        return message instanceof AppendEntriesRequest request
+                && request.getLogEntries().isEmpty()
+                && request.getFlowControlSequenceNumber() == 0;
+    }
+
+    /**
+     * A follower that answers a heartbeat says that it lives, no more. That goes with its own
+     * heartbeats, instead of waking both nodes once more.
+     */
+    private static boolean isSignOfLife(RaftMessage message) {
+        return message instanceof AppendEntriesSuccessResponse answer
+                && answer.getFlowControlSequenceNumber() == 0;
+    }
+
+    @Override
+    public boolean isReachable(RaftEndpoint endpoint) {
+        return true;
+    }
+}

@@ -1,0 +1,378 @@
+package io.carillon.cluster.replication.raft.adapter;
+
+import io.carillon.cluster.replication.raft.group.GroupMember;
+import io.carillon.cluster.replication.raft.group.Operation;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.cluster.replication.raft.message.MessageFactory;
+import io.microraft.RaftConfig;
+import io.microraft.RaftNode;
+import io.microraft.RaftRole;
+import io.microraft.exception.IndeterminateStateException;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.impl.log.RaftLog;
+import io.microraft.impl.state.CandidateState;
+import io.microraft.impl.state.FollowerState;
+import io.microraft.impl.state.LeaderState;
+import io.microraft.impl.state.RaftState;
+import io.microraft.impl.task.LeaderElectionTask;
+import io.microraft.model.log.BaseLogEntry;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.PreVoteResponse;
+import io.microraft.model.message.RaftMessage;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The MicroRaft node of a group, which never changes its members. On the shard's loop.
+ *
+ * <p>It reaches into the library's own packages in the few places that its interface leaves out;
+ * the version is pinned.
+ */
+public final class GroupNode {
+    /** Entries that a leader may have appended and not committed, also those of leaders before. */
+    static final int PENDING_ENTRIES_MAX = 1_024;
+
+    /** What a follower may lack of what is committed and still take over at once. */
+    private static final int LAG_ENTRIES_MAX = 128;
+
+    /**
+     * By so many terms the first leader after a start of the whole cluster is ahead of what the
+     * disks know: if they were put back to an earlier state, a replica that was not, or less far,
+     * would else have other entries of the same term, or of later ones.
+     */
+    private static final int TERMS_SKIPPED = 64;
+
+    private final RaftNodeImpl node;
+    private final LoopExecutor executor;
+    private final long storedCommitIndex;
+    private final MessageFactory messages;
+    private final ElectionTimer electionTimer;
+    private final long silenceMillisMax;
+    private boolean mayRepeatTerms;
+    private @Nullable LeaderState markedState;
+    private long markedIndex;
+
+    public GroupNode(
+            RaftNode.RaftNodeBuilder builder,
+            LoopExecutor executor,
+            MessageFactory messages,
+            ElectionTimer electionTimer) {
+        this.node = (RaftNodeImpl) builder.setExecutor(executor).build();
+        this.executor = executor;
+        this.messages = messages;
+        this.electionTimer = electionTimer;
+        this.silenceMillisMax =
+                TimeUnit.SECONDS.toMillis(node.getConfig().getLeaderHeartbeatTimeoutSecs());
+        this.storedCommitIndex = commitIndex();
+        this.mayRepeatTerms = term() > 0;
+        executor.onCut(() -> LogHead.repair(log()));
+    }
+
+    /** MicroRaft's settings in its own time. */
+    public static RaftConfig config(RaftSettings settings) {
+        RaftSettings.Timing timing = settings.timing();
+        long timeoutPeriods =
+                Math.max(2, Math.ceilDiv(timing.electionTimeoutMillis(), timing.heartbeatMillis()));
+        return RaftConfig.newBuilder()
+                .setLeaderHeartbeatPeriodSecs(1)
+                .setLeaderHeartbeatTimeoutSecs(timeoutPeriods)
+                .setLeaderElectionTimeoutMillis(1_000)
+                .setAppendEntriesRequestBatchSize(PENDING_ENTRIES_MAX)
+                .setMaxPendingLogEntryCount(PENDING_ENTRIES_MAX)
+                .setCommitCountToTakeSnapshot(settings.retention().entriesMax())
+                .setTransferSnapshotsFromFollowersEnabled(false)
+                .setRaftNodeReportPublishPeriodSecs(3_600)
+                .build();
+    }
+
+    /**
+     * Joins the group.
+     *
+     * @param timeouts how many election timeouts others have to stand for election first
+     */
+    public void start(int timeouts) {
+        electionTimer.leave(timeouts);
+        executor.inline(node::start);
+    }
+
+    /** No task of it runs any more: from outside the node is gone. */
+    public void stop() {
+        executor.close();
+    }
+
+    public void handle(RaftMessage message) {
+        executor.inline(() -> node.handle(message));
+    }
+
+    /** Whether an entry would be appended now: not while another is to be elected. */
+    public boolean takesEntries() {
+        return leads() && state().leadershipTransferState() == null;
+    }
+
+    /** Another replica would vote for this one, or not. */
+    public void handlePreVote(PreVoteResponse vote) {
+        CandidateState votes = state().preCandidateState();
+        if (votes == null
+                || !vote.isGranted()
+                || vote.getTerm() < term()
+                || !mayRepeatTerms
+                || commitIndex() > storedCommitIndex) {
+            handle(vote);
+            return;
+        }
+        votes.grantVote(vote.getSender());
+        if (votes.isMajorityGranted() && follows()) {
+            mayRepeatTerms = false;
+            node.toFollower(term() + TERMS_SKIPPED);
+            executor.inline(new LeaderElectionTask(node, true));
+        }
+    }
+
+    /** Appends an entry; false if the node does not take it. */
+    public boolean replicate(Operation operation) {
+        long before = lastIndex();
+        executor.inline(() -> node.replicate(operation));
+        return lastIndex() > before;
+    }
+
+    /**
+     * Tells followers at once what is committed, where they would hear with the next heartbeat. One
+     * that has yet to answer what it was sent last is told by a later call.
+     *
+     * @param told those who know; gets whoever is told now
+     */
+    public void tellCommitted(Set<GroupMember> told) {
+        LeaderState leader = state().leaderState();
+        if (leader == null) {
+            return;
+        }
+        leader.getFollowerStates()
+                .forEach(
+                        (slot, follower) -> {
+                            if (!follower.isRequestBackoffSet() && told.add((GroupMember) slot)) {
+                                executor.heartbeat(
+                                        () ->
+                                                executor.inline(
+                                                        () -> node.sendAppendEntriesRequest(slot)));
+                            }
+                        });
+    }
+
+    /**
+     * Tells followers that have something to answer that they have a leader: MicroRaft tells them
+     * nothing until they do, and who works on a large entry would elect another.
+     */
+    public void reassure() {
+        LeaderState leader = state().leaderState();
+        if (leader == null) {
+            return;
+        }
+        leader.getFollowerStates()
+                .forEach(
+                        (slot, follower) -> {
+                            if (follower.isRequestBackoffSet()) {
+                                RaftMessage sign =
+                                        messages.heartbeat(
+                                                self(), term(), MessageFactory.Ticket.NONE);
+                                executor.heartbeat(() -> node.send(slot, sign));
+                            }
+                        });
+    }
+
+    /**
+     * A follower has more of the log than was known: whatever it was sent last, it takes the next
+     * entries now.
+     */
+    public void progressed(AppendEntriesSuccessResponse answer) {
+        LeaderState leader = state().leaderState();
+        FollowerState follower =
+                leader == null ? null : leader.getFollowerStateOrNull(answer.getSender());
+        if (follower != null && answer.getLastLogIndex() > follower.matchIndex()) {
+            follower.resetRequestBackoff();
+        }
+    }
+
+    /** Completes when another leads, or exceptionally if that did not come to be. */
+    public CompletableFuture<?> transferTo(GroupMember target) {
+        CompletableFuture<?>[] result = new CompletableFuture<?>[1];
+        executor.inline(() -> result[0] = node.transferLeadership(target));
+        CompletableFuture<?> transfer = result[0];
+        return transfer == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("the replica stopped"))
+                : transfer;
+    }
+
+    /** Forgets the log's beginning: the state in the store stands for it. */
+    public void cut() {
+        if (log().snapshotIndex() < state().lastApplied()) {
+            executor.inline(node::takeSnapshot);
+        }
+    }
+
+    /** Ceases to lead, without asking who could go on. */
+    public void stepDown() {
+        if (leads()) {
+            node.toFollower(term());
+        }
+    }
+
+    /** The followers that answer and lack few entries or none; empty if this node does not lead. */
+    public Set<GroupMember> inSync() {
+        LeaderState leader = state().leaderState();
+        if (leader == null) {
+            return Set.of();
+        }
+        long now = node.getClock().millis();
+        Set<GroupMember> inSync = new HashSet<>();
+        leader.getFollowerStates()
+                .forEach(
+                        (slot, follower) -> {
+                            if (follower.matchIndex() > 0
+                                    && commitIndex() - follower.matchIndex() <= LAG_ENTRIES_MAX
+                                    && now - follower.responseTimestamp() < silenceMillisMax) {
+                                inSync.add((GroupMember) slot);
+                            }
+                        });
+        return inSync;
+    }
+
+    /** A follower has no state: it is not in sync, whatever it acknowledged before. */
+    public void lacksState(GroupMember member) {
+        LeaderState leader = state().leaderState();
+        if (leader != null) {
+            leader.getFollowerState(member).matchIndex(0);
+        }
+    }
+
+    /** The followers that have the leader's whole log; empty if this node does not lead. */
+    public Set<GroupMember> complete() {
+        LeaderState leader = state().leaderState();
+        Set<GroupMember> complete = new HashSet<>();
+        if (leader != null) {
+            leader.getFollowerStates()
+                    .forEach(
+                            (slot, follower) -> {
+                                if (follower.matchIndex() == lastIndex()) {
+                                    complete.add((GroupMember) slot);
+                                }
+                            });
+        }
+        return complete;
+    }
+
+    /** Takes over a term that was heard of. */
+    public void adoptTerm(int term) {
+        node.toFollower(term);
+    }
+
+    /**
+     * A node that began to ask for votes and then heard the leader again does not ask a second time
+     * in that term: asks for it, once the leader has been silent for long.
+     */
+    public void unblockElection() {
+        if (state().role() == RaftRole.FOLLOWER
+                && state().leader() != null
+                && state().preCandidateState() != null
+                && node.isLeaderHeartbeatTimeoutElapsed()) {
+            executor.inline(
+                    () -> {
+                        node.leader(null);
+                        node.runPreVote();
+                    });
+        }
+    }
+
+    /**
+     * How far the leader's own log has got, if that is more than was said before: to be given to
+     * {@link #flushed} once it is durable. Null if it is not.
+     */
+    public @Nullable Flush nextFlush() {
+        LeaderState leader = state().leaderState();
+        if (leader == null) {
+            return null;
+        }
+        long last = lastIndex();
+        if (leader.equals(markedState) && last == markedIndex) {
+            return null;
+        }
+        markedState = leader;
+        markedIndex = last;
+        return new Flush(leader, last);
+    }
+
+    /** The leader's own vote for its entries up to an index. */
+    public record Flush(LeaderState leader, long index) {}
+
+    /** The leader's own log is on the disk up to there. */
+    public void flushed(Flush flush) {
+        LeaderState leader = state().leaderState();
+        if (leader == null
+                || !leader.equals(flush.leader())
+                || flush.index() <= leader.flushedLogIndex()) {
+            return;
+        }
+        leader.flushedLogIndex(flush.index());
+        node.tryAdvanceCommitIndex();
+    }
+
+    /** Where entries that conflict with the leader's begin, all behind goes. */
+    public void truncateFrom(long index) {
+        log().truncateEntriesFrom(index);
+        state().invalidateFuturesFrom(index, new IndeterminateStateException());
+    }
+
+    /** This node's own slot. */
+    public GroupMember self() {
+        return (GroupMember) node.getLocalEndpoint();
+    }
+
+    public boolean leads() {
+        return state().leaderState() != null;
+    }
+
+    public boolean follows() {
+        return state().role() == RaftRole.FOLLOWER;
+    }
+
+    public int term() {
+        return state().term();
+    }
+
+    /** Whether somebody leads and was heard of lately, this node maybe. */
+    public boolean hearsLeader() {
+        return leads() || (leader() != null && !node.isLeaderHeartbeatTimeoutElapsed());
+    }
+
+    /** Who leads in this term, as far as is known. */
+    public @Nullable GroupMember leader() {
+        return (GroupMember) state().leader();
+    }
+
+    public long commitIndex() {
+        return state().commitIndex();
+    }
+
+    public long lastIndex() {
+        return log().lastLogOrSnapshotIndex();
+    }
+
+    /** The term of an entry that is in the log or at its cut; 0 if it is in neither. */
+    public int termOf(long index) {
+        BaseLogEntry entry =
+                index == log().snapshotIndex()
+                        ? log().snapshotEntry()
+                        : index < 1 ? null : log().getLogEntry(index);
+        return entry == null ? 0 : entry.getTerm();
+    }
+
+    public RaftLog log() {
+        return state().log();
+    }
+
+    public RaftState state() {
+        return node.state();
+    }
+}

@@ -1,0 +1,49 @@
+package io.carillon.cluster.replication.raft.adapter;
+
+import io.carillon.cluster.replication.raft.group.Entries;
+import io.carillon.cluster.replication.raft.group.GroupMember;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.message.AppendEntriesRequest;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds a leader's requests that repeat a large entry before it can have been answered. MicroRaft
+ * repeats whatever is not answered within a fifth of a second, and the copies of an entry of many
+ * megabytes would stand in the way of all else. On the shard's loop.
+ */
+public final class Resends {
+    /** What any network and disk takes: 8 MiB a second. Entries of usual size are not held back. */
+    private static final int BYTES_PER_MILLI = 8 << 10;
+
+    private final InstantSource clock;
+    private final Map<GroupMember, Sent> last = new HashMap<>();
+
+    private record Sent(int term, long firstIndex, long dueMillis) {}
+
+    public Resends(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** Whether to leave the request out; else it counts as sent. */
+    boolean isTooSoon(GroupMember to, AppendEntriesRequest request) {
+        List<LogEntry> entries = request.getLogEntries();
+        if (entries.isEmpty()) {
+            return false;
+        }
+        LogEntry first = entries.getFirst();
+        long now = clock.millis();
+        Sent before = last.get(to);
+        if (before != null
+                && before.term() == request.getTerm()
+                && before.firstIndex() == first.getIndex()
+                && now < before.dueMillis()) {
+            return true;
+        }
+        long due = now + Entries.sizeBytes(first) / BYTES_PER_MILLI;
+        last.put(to, new Sent(request.getTerm(), first.getIndex(), due));
+        return false;
+    }
+}

@@ -1,0 +1,111 @@
+package io.carillon.cluster.replication.raft.group;
+
+import io.carillon.bytes.FieldWriter;
+import io.microraft.model.impl.DefaultRaftModelFactory;
+import io.microraft.model.log.LogEntry;
+import java.nio.ByteBuffer;
+
+/** Entries of a log as bytes, the same on the wire and on the disk: term, kind, payload. */
+public final class Entries {
+    public static final int HEADER_BYTES = 5;
+
+    private static final int NEW_TERM = 0;
+    private static final int RECORDS = 1;
+    private static final int SEAL = 2;
+    private static final byte[] NONE = {};
+    private static final DefaultRaftModelFactory MODEL = new DefaultRaftModelFactory();
+
+    private Entries() {}
+
+    /** Finds the bytes of records that are no longer on the heap. */
+    public interface PayloadSource {
+        byte[] payload(long index);
+    }
+
+    public static byte[] payloadOf(LogEntry entry, PayloadSource source) {
+        return switch ((Operation) entry.getOperation()) {
+            case Operation.NewTerm newTerm -> NONE;
+            case Operation.Seal seal -> seal.next().toBytes();
+            case Operation.Records records -> {
+                byte[] payload = records.payload();
+                yield payload != null ? payload : source.payload(entry.getIndex());
+            }
+        };
+    }
+
+    /** What the entry takes, without reading it. */
+    public static int sizeBytes(LogEntry entry) {
+        return switch ((Operation) entry.getOperation()) {
+            case Operation.NewTerm newTerm -> HEADER_BYTES;
+            case Operation.Seal seal -> HEADER_BYTES + seal.next().toBytes().length;
+            case Operation.Records records -> HEADER_BYTES + records.sizeBytes();
+        };
+    }
+
+    public static void write(FieldWriter out, LogEntry entry, PayloadSource source) {
+        int kind =
+                switch ((Operation) entry.getOperation()) {
+                    case Operation.NewTerm newTerm -> NEW_TERM;
+                    case Operation.Seal seal -> SEAL;
+                    case Operation.Records records -> RECORDS;
+                };
+        out.putInt(entry.getTerm()).putByte(kind).putRest(payloadOf(entry, source));
+    }
+
+    /** An entry whose payload is all that is left in the buffer. */
+    public static LogEntry read(long index, ByteBuffer in) {
+        int term = in.getInt();
+        int kind = in.get();
+        return entry(index, term, operation(kind, rest(in)));
+    }
+
+    /** As {@link #read}, but the payload of records stays where it is. */
+    public static LogEntry readHandle(long index, ByteBuffer in) {
+        int term = in.getInt();
+        int kind = in.get();
+        return entry(
+                index,
+                term,
+                kind == RECORDS
+                        ? Operation.Records.stored(in.remaining())
+                        : operation(kind, rest(in)));
+    }
+
+    private static byte[] rest(ByteBuffer in) {
+        byte[] rest = new byte[in.remaining()];
+        in.get(rest);
+        return rest;
+    }
+
+    public static LogEntry entry(long index, int term, Operation operation) {
+        return MODEL.createLogEntryBuilder()
+                .setIndex(index)
+                .setTerm(term)
+                .setOperation(operation)
+                .build();
+    }
+
+    private static Operation operation(int kind, byte[] payload) {
+        return switch (kind) {
+            case NEW_TERM -> Operation.NewTerm.INSTANCE;
+            case RECORDS -> Operation.Records.received(payload);
+            case SEAL -> new Operation.Seal(GroupConfiguration.read(payload));
+            default ->
+                    throw new IllegalArgumentException(
+                            "an entry of kind "
+                                    + kind
+                                    + " is not known to this release; bring all nodes to the newer"
+                                    + " one");
+        };
+    }
+
+    /** A length that what follows it can hold. */
+    public static int checkedLength(ByteBuffer in) {
+        int length = in.getInt();
+        if (length < 0 || length > in.remaining()) {
+            throw new IllegalArgumentException(
+                    "a length of " + length + " where " + in.remaining() + " bytes are left");
+        }
+        return length;
+    }
+}

@@ -1,0 +1,49 @@
+package io.carillon.cluster.replication.raft.replica;
+
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts what the leaders of a node have appended and not committed. Any thread. */
+public final class Backlog {
+    private final RaftSettings.Bounds bounds;
+    private final AtomicLong bytes = new AtomicLong();
+    private final LongAdder committedRecords = new LongAdder();
+
+    public Backlog(RaftSettings.Bounds bounds) {
+        this.bounds = bounds;
+    }
+
+    void appended(long more) {
+        bytes.addAndGet(more);
+    }
+
+    void committed(int records, long less) {
+        bytes.addAndGet(-less);
+        committedRecords.add(records);
+    }
+
+    void discarded(long less) {
+        bytes.addAndGet(-less);
+    }
+
+    public long bytes() {
+        return bytes.get();
+    }
+
+    public long committedRecords() {
+        return committedRecords.sum();
+    }
+
+    public boolean congested() {
+        return bytes.get() >= bounds.congestedBytes();
+    }
+
+    public boolean full() {
+        return bytes.get() >= bounds.uncommittedBytesMax() / 2;
+    }
+
+    boolean refuses() {
+        return bytes.get() >= bounds.uncommittedBytesMax();
+    }
+}

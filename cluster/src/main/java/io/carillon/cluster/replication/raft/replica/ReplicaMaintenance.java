@@ -1,0 +1,164 @@
+package io.carillon.cluster.replication.raft.replica;
+
+import io.carillon.cluster.replication.raft.adapter.GroupNode;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.GroupId;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.cluster.replication.raft.store.Applier;
+import io.carillon.cluster.replication.raft.store.GroupRows;
+import io.carillon.cluster.replication.raft.store.WriteGate;
+import java.time.InstantSource;
+import java.util.Random;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The periodic work of a replica, at each heartbeat: cuts its log, gives the shard away if the disk
+ * hangs, says where it stands. On the shard's loop.
+ */
+final class ReplicaMaintenance {
+    private static final Logger LOG =
+            LoggerFactory.getLogger("io.carillon.cluster.replication.raft");
+
+    private final GroupId group;
+    private final boolean isAlone;
+    private final RaftSettings settings;
+    private final GroupNode node;
+    private final Applier applier;
+    private final WriteGate gate;
+    private final GroupRows rows;
+    private final InstantSource clock;
+    private long cutAtMillis;
+    private long compareAtMillis;
+    private long comparisons;
+
+    /** Where an entry may be that followers can't take, and since when that is known. */
+    private long tooLargeIndex;
+
+    private long tooLargeAtMillis;
+    private volatile ReplicaStats stats;
+
+    ReplicaMaintenance(
+            GroupId group,
+            GroupConfiguration generation,
+            RaftSettings settings,
+            GroupNode node,
+            Applier applier,
+            WriteGate gate,
+            GroupRows rows,
+            InstantSource clock,
+            Random random) {
+        this.group = group;
+        this.isAlone = generation.voters().size() == 1;
+        this.settings = settings;
+        this.node = node;
+        this.applier = applier;
+        this.gate = gate;
+        this.rows = rows;
+        this.clock = clock;
+        this.cutAtMillis = clock.millis();
+        this.compareAtMillis =
+                cutAtMillis + random.nextLong(settings.comparison().everyMillis()); // one by one
+        this.stats = read(false);
+    }
+
+    void tick() {
+        node.unblockElection();
+        node.reassure();
+        giveAwayIfDiskIsSlow();
+        giveAwayIfTooLarge();
+        cutIfDue();
+        gate.tick();
+        stats = read(false);
+    }
+
+    void stopped() {
+        stats = read(true);
+    }
+
+    /** Where the replica stood at the last heartbeat. Any thread. */
+    ReplicaStats stats() {
+        return stats;
+    }
+
+    /** The others have quicker disks, maybe; this one answers late, and may be gone altogether. */
+    private void giveAwayIfDiskIsSlow() {
+        long waiting = gate.waitingMillis();
+        if (waiting >= settings.timing().slowDiskMillis() && node.leads() && !isAlone) {
+            LOG.warn("{} is given away: the disk has not answered for {} ms", group, waiting);
+            node.stepDown();
+        }
+    }
+
+    /** Whether it is time to compare the copies of the shard, which this node leads. */
+    boolean comparesNow() {
+        long now = clock.millis();
+        if (now < compareAtMillis) {
+            return false;
+        }
+        compareAtMillis = now + settings.comparison().everyMillis();
+        return node.leads() && !isAlone && applier.next() == null;
+    }
+
+    /** All copies of the shard are the same. */
+    void agreed() {
+        comparisons++;
+    }
+
+    /** A follower can't take what it was sent. */
+    void tooLarge() {
+        if (tooLargeIndex <= node.commitIndex()) {
+            tooLargeIndex = node.lastIndex();
+            tooLargeAtMillis = clock.millis();
+        }
+    }
+
+    /** Unless enough others take the entry, a leader that does not have it gets on, and only it. */
+    private void giveAwayIfTooLarge() {
+        if (node.leads()
+                && tooLargeIndex > node.commitIndex()
+                && clock.millis() - tooLargeAtMillis >= settings.timing().electionTimeoutMillis()) {
+            LOG.warn("{} is given away: the other nodes can't take an entry of that size", group);
+            tooLargeIndex = 0;
+            node.stepDown();
+        }
+    }
+
+    private void cutIfDue() {
+        RaftSettings.Retention retention = settings.retention();
+        long now = clock.millis();
+        long bytes = rows.entryBytesSinceCut();
+        if (bytes == 0) {
+            cutAtMillis = now;
+        } else if (applier.next() == null
+                && !applier.isInstalling()
+                && (bytes >= retention.bytesMax()
+                        || now - cutAtMillis >= retention.ageMillisMax())) {
+            cutAtMillis = now;
+            node.cut();
+        }
+    }
+
+    private ReplicaStats read(boolean stopped) {
+        ReplicaStats.Role role =
+                stopped
+                        ? ReplicaStats.Role.STOPPED
+                        : switch (node.state().role()) {
+                            case LEADER -> ReplicaStats.Role.LEADER;
+                            case CANDIDATE -> ReplicaStats.Role.CANDIDATE;
+                            case FOLLOWER, LEARNER -> ReplicaStats.Role.FOLLOWER;
+                        };
+        return new ReplicaStats(
+                group.shard(),
+                group.generation(),
+                node.term(),
+                role,
+                node.log().snapshotIndex() + 1,
+                node.lastIndex(),
+                node.commitIndex(),
+                Math.max(0, applier.applied()),
+                applier.isInstalling(),
+                comparisons);
+    }
+}

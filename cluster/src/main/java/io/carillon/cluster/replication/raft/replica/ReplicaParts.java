@@ -1,0 +1,321 @@
+package io.carillon.cluster.replication.raft.replica;
+
+import io.carillon.cluster.replication.ShardMachine;
+import io.carillon.cluster.replication.raft.adapter.ElectionTimer;
+import io.carillon.cluster.replication.raft.adapter.GatedTransport;
+import io.carillon.cluster.replication.raft.adapter.GroupNode;
+import io.carillon.cluster.replication.raft.adapter.Heartbeats;
+import io.carillon.cluster.replication.raft.adapter.LoopExecutor;
+import io.carillon.cluster.replication.raft.adapter.Resends;
+import io.carillon.cluster.replication.raft.adapter.ScaledClock;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.GroupId;
+import io.carillon.cluster.replication.raft.group.GroupMember;
+import io.carillon.cluster.replication.raft.group.LeaderListener;
+import io.carillon.cluster.replication.raft.group.RaftHost;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.cluster.replication.raft.message.FrameFlusher;
+import io.carillon.cluster.replication.raft.message.Frames;
+import io.carillon.cluster.replication.raft.message.MessageFactory;
+import io.carillon.cluster.replication.raft.message.MessageReader;
+import io.carillon.cluster.replication.raft.message.MessageWriter;
+import io.carillon.cluster.replication.raft.message.Outbox;
+import io.carillon.cluster.replication.raft.snapshot.Bandwidth;
+import io.carillon.cluster.replication.raft.snapshot.SnapshotInstall;
+import io.carillon.cluster.replication.raft.snapshot.SnapshotSend;
+import io.carillon.cluster.replication.raft.snapshot.StateDigests;
+import io.carillon.cluster.replication.raft.store.Applier;
+import io.carillon.cluster.replication.raft.store.DiskSync;
+import io.carillon.cluster.replication.raft.store.GroupKeys;
+import io.carillon.cluster.replication.raft.store.GroupRows;
+import io.carillon.cluster.replication.raft.store.PayloadCache;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
+import io.carillon.cluster.replication.raft.store.WriteGate;
+import io.carillon.loop.Loop;
+import io.carillon.storage.overlay.Overlay;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotEntry;
+import io.microraft.persistence.RestoredRaftState;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the parts of a replica. On the shard's loop. */
+public record ReplicaParts<R>(
+        GroupNode node,
+        Appender<R> appender,
+        Applier applier,
+        WriteGate gate,
+        GroupRows rows,
+        PayloadCache heap,
+        Outbox outbox,
+        Frames frames,
+        MessageReceiver intake,
+        SnapshotInstall install,
+        SnapshotSend send,
+        LeadershipTransfer handover,
+        ConfigurationSeal seal,
+        Leadership<R> leadership,
+        ReplicaMaintenance upkeep,
+        Consumer<LongConsumer> digest,
+        LongAdder diverged) {
+
+    private static final long MILLIS_PER_SECOND = 1_000;
+
+    /** Messages that wait for the disk; beyond it the oldest is dropped. */
+    private static final int HELD_MAX = 4_096;
+
+    /** Makes the parts of a replica that wants to be told. */
+    public interface Maker<R> {
+
+        /**
+         * @param touched something may change in this turn
+         * @param broken an entry can't be applied
+         * @param isVoid what was applied is not in the log of who leads in that term
+         */
+        ReplicaParts<R> make(
+                Runnable touched, Consumer<RuntimeException> broken, IntConsumer isVoid);
+    }
+
+    /** What the replicas of a node share. */
+    public record Shared(
+            RaftHost host,
+            RaftSettings settings,
+            DiskSync disk,
+            Heartbeats beats,
+            FrameFlusher departures,
+            Backlog backlog,
+            Bandwidth bandwidth,
+            StateDigests digests,
+            LongAdder diverged,
+            long start,
+            boolean holdsBack) {}
+
+    /**
+     * @param stored what the store has of the group, or null
+     */
+    public static <R> ReplicaParts<R> make(
+            Shared shared,
+            GroupId group,
+            GroupConfiguration generation,
+            int ownSlot,
+            @Nullable StoredGroup stored,
+            Loop loop,
+            ShardMachine<R> machine,
+            Overlay overlay,
+            LeaderListener listener,
+            Runnable touched,
+            Consumer<RuntimeException> broken,
+            IntConsumer isVoid) {
+        RaftHost host = shared.host();
+        RaftSettings settings = shared.settings();
+        InstantSource clock = host.clock();
+        long seed = (host.seed() * 31 + group.hashCode()) * 31 + shared.start();
+        double speed = (double) MILLIS_PER_SECOND / settings.timing().heartbeatMillis();
+
+        WriteGate gate = new WriteGate(loop, host.store(), shared.disk(), clock, HELD_MAX, touched);
+        GroupRows rows = new GroupRows(host.store(), new GroupKeys(group), gate::batch, generation);
+        PayloadCache heap = new PayloadCache(settings.bounds().heapBytesPerShard());
+        long applied = stored == null ? 0 : stored.applied();
+        Applier applier =
+                new Applier(
+                        rows,
+                        gate,
+                        heap,
+                        generation.voters().get(ownSlot),
+                        applied,
+                        stored == null ? null : stored.next(),
+                        broken);
+
+        RaftGroupMembersView members = members(generation);
+        MessageFactory messages = new MessageFactory(group, members);
+        Frames frames =
+                new Frames(
+                        generation,
+                        new MessageWriter(settings.bounds().entryBytesMax(), rows),
+                        new MessageReader(messages));
+        Outbox outbox = new Outbox(group, generation, ownSlot, loop, shared.departures(), frames);
+
+        ElectionTimer electionTimer =
+                new ElectionTimer(
+                        clock, settings.timing().electionTimeoutMillis(), new Random(~seed));
+        LoopExecutor executor =
+                new LoopExecutor(loop, shared.beats(), speed, electionTimer, touched);
+        GroupNode[] made = new GroupNode[1];
+        GatedTransport transport =
+                new GatedTransport(
+                        outbox,
+                        gate,
+                        () -> Objects.requireNonNull(made[0]).lastIndex(),
+                        executor::isHeartbeat,
+                        new Resends(clock),
+                        electionTimer,
+                        generation.number() == 1,
+                        applier::isInstalling,
+                        shared.holdsBack());
+        RaftNode.RaftNodeBuilder builder =
+                RaftNode.newBuilder()
+                        .setGroupId(group)
+                        .setConfig(GroupNode.config(settings))
+                        .setTransport(transport)
+                        .setStateMachine(applier)
+                        .setStore(rows)
+                        .setClock(new ScaledClock(clock, speed))
+                        .setRandom(new Random(seed));
+        if (stored == null) {
+            builder.setLocalEndpoint(new GroupMember(ownSlot))
+                    .setInitialGroupMembers(members.getMembers(), members.getVotingMembers());
+        } else {
+            rows.countStored(stored.entries());
+            builder.setRestoredState(restored(stored, ownSlot, messages));
+        }
+        GroupNode node = new GroupNode(builder, executor, messages, electionTimer);
+        made[0] = node;
+
+        Appender<R> appender =
+                new Appender<>(
+                        group,
+                        machine,
+                        shared.backlog(),
+                        overlay,
+                        settings.bounds().entryBytesMax());
+        SnapshotInstall install =
+                new SnapshotInstall(
+                        group,
+                        node,
+                        applier,
+                        gate,
+                        outbox,
+                        machine.ranges(),
+                        messages,
+                        clock,
+                        settings.timing().electionTimeoutMillis());
+        SnapshotSend send =
+                new SnapshotSend(
+                        loop,
+                        host.store(),
+                        machine.ranges(),
+                        shared.bandwidth(),
+                        clock,
+                        outbox,
+                        touched,
+                        settings.retention().partBytes(),
+                        new Random(seed).nextLong());
+        MessageReceiver intake =
+                new MessageReceiver(
+                        node,
+                        applier,
+                        gate,
+                        outbox,
+                        messages,
+                        new GroupMember(ownSlot),
+                        install,
+                        isVoid);
+        LeadershipTransfer handover =
+                new LeadershipTransfer(
+                        group,
+                        generation,
+                        node,
+                        appender,
+                        clock,
+                        3 * settings.timing().electionTimeoutMillis());
+        ConfigurationSeal seal =
+                new ConfigurationSeal(
+                        group,
+                        generation,
+                        node,
+                        appender,
+                        applier,
+                        clock,
+                        3 * settings.timing().electionTimeoutMillis());
+        return new ReplicaParts<>(
+                node,
+                appender,
+                applier,
+                gate,
+                rows,
+                heap,
+                outbox,
+                frames,
+                intake,
+                install,
+                send,
+                handover,
+                seal,
+                new Leadership<>(
+                        group,
+                        machine,
+                        node,
+                        appender,
+                        applier,
+                        send,
+                        new LeaderNotifier(group, generation, node, listener)),
+                new ReplicaMaintenance(
+                        group,
+                        generation,
+                        settings,
+                        node,
+                        applier,
+                        gate,
+                        rows,
+                        clock,
+                        new Random(seed)),
+                done -> shared.digests().make(machine.ranges(), done),
+                shared.diverged());
+    }
+
+    public static RaftGroupMembersView members(GroupConfiguration generation) {
+        List<RaftEndpoint> slots = new ArrayList<>();
+        for (int slot = 0; slot < generation.voters().size(); slot++) {
+            slots.add(new GroupMember(slot));
+        }
+        return MessageFactory.MODEL
+                .createRaftGroupMembersViewBuilder()
+                .setLogIndex(0)
+                .setMembers(slots)
+                .setVotingMembers(slots)
+                .build();
+    }
+
+    private static RestoredRaftState restored(
+            StoredGroup stored, int ownSlot, MessageFactory messages) {
+        SnapshotEntry cut =
+                stored.cutIndex() == 0
+                        ? null
+                        : MessageFactory.MODEL
+                                .createSnapshotEntryBuilder()
+                                .setIndex(stored.cutIndex())
+                                .setTerm(stored.cutTerm())
+                                .setSnapshotChunks(
+                                        List.of(
+                                                messages.chunk(
+                                                        new MessageFactory.Place(
+                                                                stored.cutIndex(),
+                                                                stored.cutTerm()))))
+                                .setGroupMembersView(messages.members())
+                                .build();
+        return new RestoredRaftState(
+                MessageFactory.MODEL
+                        .createRaftEndpointPersistentStateBuilder()
+                        .setLocalEndpoint(new GroupMember(ownSlot))
+                        .setVoting(true)
+                        .build(),
+                messages.members(),
+                MessageFactory.MODEL
+                        .createRaftTermPersistentStateBuilder()
+                        .setTerm(stored.term())
+                        .setVotedFor(stored.vote() < 0 ? null : new GroupMember(stored.vote()))
+                        .build(),
+                cut,
+                stored.entries());
+    }
+}

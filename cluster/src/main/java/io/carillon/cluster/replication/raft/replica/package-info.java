@@ -1,0 +1,5 @@
+/** One replica of a shard in one generation: appending, leading and handing over. */
+@NullMarked
+package io.carillon.cluster.replication.raft.replica;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,62 @@
+package io.carillon.cluster.replication.raft.snapshot;
+
+import io.carillon.cluster.replication.KeyRange;
+import io.carillon.cluster.replication.raft.store.StateRows;
+import io.carillon.loop.Loop;
+import io.carillon.storage.Store;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.zip.CRC32C;
+
+/**
+ * Makes digests of shards' states: part after part, on a loop that nobody waits for, and at a pace
+ * that nobody notices. They are the same wherever the rows are, in any release.
+ */
+public final class StateDigests {
+    private static final int PART_BYTES = 128 << 10;
+
+    /** A release may name its spaces in another order. */
+    private static final Comparator<KeyRange> ORDER =
+            Comparator.comparing(range -> range.space().name());
+
+    private final Store store;
+    private final Loop loop;
+    private final Bandwidth pace;
+
+    public StateDigests(Store store, Loop loop, Bandwidth pace) {
+        this.store = store;
+        this.loop = loop;
+        this.pace = pace;
+    }
+
+    /**
+     * Makes a digest of what the store has now, whatever is written meanwhile. Any thread.
+     *
+     * @param done told on the digests' loop; not at all if the store fails or the node stops
+     * @throws io.carillon.storage.StorageException if the store can't be read
+     */
+    public void make(List<KeyRange> ranges, LongConsumer done) {
+        StateRows rows = new StateRows(store, ranges.stream().sorted(ORDER).toList());
+        if (!loop.offer(() -> goOn(rows, new CRC32C(), done))) {
+            rows.close();
+        }
+    }
+
+    private void goOn(StateRows rows, CRC32C sum, LongConsumer done) {
+        byte[] part;
+        try {
+            part = rows.next(PART_BYTES);
+        } catch (RuntimeException e) {
+            rows.close();
+            throw e; // the loop logs it
+        }
+        sum.update(part);
+        if (rows.isDone()) {
+            rows.close();
+            done.accept(sum.getValue());
+        } else {
+            loop.schedule(pace.delayMillis(part.length), () -> goOn(rows, sum, done));
+        }
+    }
+}

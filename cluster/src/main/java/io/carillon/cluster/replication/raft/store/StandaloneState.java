@@ -1,0 +1,131 @@
+package io.carillon.cluster.replication.raft.store;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.ShardId;
+import io.carillon.cluster.Voter;
+import io.carillon.cluster.replication.LocalLog;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.cluster.replication.raft.group.GroupId;
+import io.carillon.storage.Batch;
+import io.carillon.storage.Cursor;
+import io.carillon.storage.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the state of a node that runs alone into a cluster, and out of it again, in a store of
+ * which no shard is open. The state is the same either way. What differs is the log that goes on
+ * from it, and each goes on in a later generation than the other: the numbers that shards make from
+ * their epochs never come again.
+ */
+public final class StandaloneState {
+    private static final byte[] FIRST = {0};
+    private static final byte[] BEHIND_ALL = {(byte) 0xFF};
+
+    private StandaloneState() {}
+
+    /** Whether the store has a shard that is or was part of a cluster. */
+    public static boolean isReplicated(Store store) {
+        try (Cursor cursor = store.cursor(GroupRows.SPACE)) {
+            return cursor.seek(GroupKeys.shard(new ShardId(0)));
+        }
+    }
+
+    /**
+     * Has all shards go on as replicated ones from the state as it is, with this node as their only
+     * voter. All or nothing; durable on return.
+     *
+     * @throws IllegalStateException if no node of a cluster has used the store
+     */
+    public static void replicate(Store store, NodeId node, int shards) {
+        Voter self = new Voter(node, NodeRows.disk(store));
+        long number = LocalLog.lastGeneration(store) + 1;
+        try (Batch batch = store.newBatch()) {
+            for (int i = 0; i < shards; i++) {
+                GroupConfiguration begun = new GroupConfiguration(number, List.of(self));
+                GroupRows.putBegun(batch, new ShardId(i), begun);
+            }
+            store.write(batch);
+        }
+        store.sync();
+    }
+
+    /**
+     * What keeps the shards from going on without a cluster, a sentence for each; none if all of
+     * their state is in the store, and nobody else has a say in them.
+     *
+     * @throws io.carillon.storage.StorageException if it can't be read
+     */
+    public static List<String> obstacles(Store store, NodeId node, int shards) {
+        Voter self = new Voter(node, NodeRows.disk(store));
+        List<String> obstacles = new ArrayList<>();
+        for (int i = 0; i < shards; i++) {
+            ShardId shard = new ShardId(i);
+            String obstacle = obstacle(store, shard, self);
+            if (obstacle != null) {
+                obstacles.add(obstacle);
+            }
+        }
+        return obstacles;
+    }
+
+    private static @Nullable String obstacle(Store store, ShardId shard, Voter self) {
+        StoredGroup stored = StoredGroup.read(store, shard);
+        String unusable = Recovery.refusal(stored, shard, self);
+        if (stored == null || unusable != null) {
+            return unusable;
+        }
+        Set<NodeId> others = new TreeSet<>();
+        stored.generation().voters().forEach(voter -> others.add(voter.node()));
+        try (Batch unused = store.newBatch()) {
+            GroupConfiguration next = Recovery.applyRest(store, shard, stored, unused);
+            if (next != null) {
+                next.voters().forEach(voter -> others.add(voter.node()));
+            }
+        }
+        others.remove(self.node());
+        return others.isEmpty() ? null : shard + " has replicas on " + others + ", too";
+    }
+
+    /**
+     * Has a node that runs alone go on with the shards, and forgets that there was a cluster. If it
+     * is interrupted the store is still that of a node of the cluster. Durable on return.
+     *
+     * @param batch what else is to change with it
+     * @throws IllegalStateException if there are {@link #obstacles}
+     */
+    public static void detach(Store store, NodeId node, int shards, Batch batch) {
+        List<String> obstacles = obstacles(store, node, shards);
+        if (!obstacles.isEmpty()) {
+            throw new IllegalStateException(String.join("; ", obstacles));
+        }
+        long newest = LocalLog.lastGeneration(store);
+        for (int i = 0; i < shards; i++) {
+            newest = Math.max(newest, settle(store, new ShardId(i)));
+        }
+        batch.deleteRange(GroupRows.SPACE, FIRST, BEHIND_ALL);
+        LocalLog.leadAfter(batch, newest);
+        store.write(batch);
+        store.sync();
+    }
+
+    /** Brings the state to the end of the log; returns the generation that it is of. */
+    private static long settle(Store store, ShardId shard) {
+        StoredGroup stored = StoredGroup.read(store, shard);
+        if (stored == null) {
+            throw new IllegalStateException(shard + " is not in the store any more");
+        }
+        GroupConfiguration generation = stored.generation();
+        try (Batch batch = store.newBatch()) {
+            Recovery.applyRest(store, shard, stored, batch);
+            GroupKeys keys = new GroupKeys(new GroupId(shard, generation.number()));
+            new GroupRows(store, keys, () -> batch, generation)
+                    .putApplied(batch, stored.lastIndex());
+            store.write(batch);
+        }
+        return generation.number();
+    }
+}

@@ -1,0 +1,87 @@
+package io.carillon.admin.client;
+
+import io.carillon.admin.reply.Await;
+import io.carillon.api.Glob;
+import io.carillon.api.Refused;
+import io.carillon.api.between.ClientParts;
+import io.carillon.api.between.Coverage;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.net.ConnectionAdmin;
+import io.carillon.net.connection.ConnectionInfo;
+import io.carillon.shard.SessionAdmin;
+import io.carillon.shard.api.SessionInfo;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/** Describes clients: their connections to this node, and the sessions that it leads. */
+final class ClientDescriber {
+    /** Clients that a loop describes before others have their turn. */
+    private static final int SLICE = 50;
+
+    private final ClientViews parts;
+    private final ConnectionAdmin connections;
+    private final SessionAdmin sessions;
+
+    ClientDescriber(String node, ConnectionAdmin connections, SessionAdmin sessions) {
+        this.parts = new ClientViews(node);
+        this.connections = connections;
+        this.sessions = sessions;
+    }
+
+    /**
+     * What is known here of each; nothing of most, perhaps.
+     *
+     * @param filters which subscriptions to tell; none if it is empty
+     */
+    ClientParts describe(List<String> clientIds, String filters) throws Refused {
+        Glob filter = new Glob(filters);
+        Predicate<Subscription> subscriptions =
+                filters.isEmpty() ? _ -> false : each -> filter.test(each.filter().text());
+        List<CompletableFuture<List<ConnectionInfo>>> connected = new ArrayList<>();
+        for (int i = 0; i < clientIds.size(); i += SLICE) {
+            List<String> slice = clientIds.subList(i, Math.min(i + SLICE, clientIds.size()));
+            connected.add(connections.describe(slice, subscriptions));
+        }
+        Map<CompletableFuture<List<SessionInfo>>, Integer> stored =
+                askShards(clientIds, subscriptions);
+        ClientParts.Builder answer = ClientParts.newBuilder();
+        for (CompletableFuture<List<ConnectionInfo>> each : connected) {
+            Await.answer(each).forEach(one -> answer.addClients(parts.of(one)));
+        }
+        Set<Integer> led = new TreeSet<>(stored.values());
+        int shards = led.size();
+        for (Map.Entry<CompletableFuture<List<SessionInfo>>, Integer> each : stored.entrySet()) {
+            try {
+                Await.answer(each.getKey()).forEach(one -> answer.addClients(parts.of(one)));
+            } catch (Refused _) {
+                led.remove(each.getValue()); // another node leads it, or none
+            }
+        }
+        return answer.setCoverage(Coverage.newBuilder().addAllLed(led).setShards(shards)).build();
+    }
+
+    private Map<CompletableFuture<List<SessionInfo>>, Integer> askShards(
+            List<String> clientIds, Predicate<Subscription> subscriptions) {
+        Map<Integer, List<String>> byShard = new HashMap<>();
+        for (String clientId : clientIds) {
+            byShard.computeIfAbsent(sessions.shardOf(clientId), _ -> new ArrayList<>())
+                    .add(clientId);
+        }
+        Map<CompletableFuture<List<SessionInfo>>, Integer> asked = new LinkedHashMap<>();
+        byShard.forEach(
+                (shard, ids) -> {
+                    for (int i = 0; i < ids.size(); i += SLICE) {
+                        List<String> slice = ids.subList(i, Math.min(i + SLICE, ids.size()));
+                        asked.put(sessions.describe(shard, slice, subscriptions), shard);
+                    }
+                });
+        return asked;
+    }
+}

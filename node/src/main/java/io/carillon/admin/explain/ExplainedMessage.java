@@ -1,0 +1,72 @@
+package io.carillon.admin.explain;
+
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.v1.ExplainRequest;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The message that somebody asks about.
+ *
+ * @param clientId who should get it
+ * @param publisher the client id of its publisher, or null
+ * @param packet as its publisher would send it
+ * @param expirySeconds 0 if it never expires
+ */
+record ExplainedMessage(
+        String clientId, @Nullable String publisher, Publish packet, long expirySeconds) {
+    private static final int PACKET_ID = 1;
+
+    /** Packets are no larger, by the standard. */
+    private static final long PAYLOAD_BYTES_MAX = 268_435_455;
+
+    /**
+     * Reads a question.
+     *
+     * @throws Refused if there can't be such a message
+     */
+    static ExplainedMessage of(ExplainRequest request) throws Refused {
+        QoS qos = QoS.AT_LEAST_ONCE;
+        if (request.hasQos()) {
+            if (request.getQos() < 0 || request.getQos() > 2) {
+                throw invalid("QoS is 0, 1 or 2, not " + request.getQos());
+            }
+            qos = QoS.of(request.getQos());
+        }
+        if (request.getClientId().isEmpty()) {
+            throw invalid("name the client that should get the message");
+        }
+        if (request.getPayloadBytes() < 0 || request.getPayloadBytes() > PAYLOAD_BYTES_MAX) {
+            throw invalid("a payload has 0 to 268,435,455 bytes");
+        }
+        Topic topic;
+        try {
+            topic = Topic.of(request.getTopic());
+        } catch (InvalidTopic e) {
+            throw invalid(e.getMessage());
+        }
+        Message message = Message.of(topic, new byte[(int) request.getPayloadBytes()]);
+        return new ExplainedMessage(
+                request.getClientId(),
+                request.getPublisher().isEmpty() ? null : request.getPublisher(),
+                new Publish(message, qos, false, false, qos.acknowledged() ? PACKET_ID : 0),
+                request.getExpiry().getSeconds());
+    }
+
+    Topic topic() {
+        return packet.message().topic();
+    }
+
+    QoS qos() {
+        return packet.qos();
+    }
+
+    private static Refused invalid(@Nullable String cause) {
+        return new Refused(Code.INVALID_ARGUMENT, String.valueOf(cause));
+    }
+}

@@ -1,0 +1,26 @@
+package io.carillon.bridge;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Topic;
+import io.netty.channel.ChannelHandler;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** This broker, as its bridges use it. Never blocks. */
+@AnyThread
+public interface BridgeHost {
+    /** The broker's end of a connection within the process, to be added to a pipeline. */
+    ChannelHandler newConnection();
+
+    /**
+     * Whether this node leads the session of that client id, and so runs its bridge: at most one
+     * node of a cluster does.
+     */
+    CompletableFuture<Boolean> leads(String clientId);
+
+    /** What the session of that client id is subscribed to; fails if it is not led here. */
+    CompletableFuture<Set<String>> filters(String clientId);
+
+    /** Publishes a retained message of the broker's own. */
+    void retain(Topic topic, String payload);
+}

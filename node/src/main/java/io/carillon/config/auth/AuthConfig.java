@@ -1,0 +1,79 @@
+package io.carillon.config.auth;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+import java.util.Optional;
+
+/**
+ * The settings of authentication.
+ *
+ * @param clientId which client ids they may have
+ * @param takeover who gets the session of a client id
+ * @param failuresMax wrong passwords a minute that a user may have from one address
+ * @param passwords users with passwords; empty if there are none
+ * @param jwt clients with a token; empty if none are accepted
+ * @param webhook a service that decides; empty for none
+ */
+public record AuthConfig(
+        AnonymousPolicy allowAnonymous,
+        ClientIdPolicy clientId,
+        TakeoverPolicy takeover,
+        int failuresMax,
+        CertificateConfig certificate,
+        Optional<PasswordConfig> passwords,
+        Optional<JwtConfig> jwt,
+        Optional<WebhookConfig> webhook) {
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    public static final Key<AnonymousPolicy> ALLOW_ANONYMOUS =
+            KEYS.of(
+                    "auth.allowAnonymous",
+                    Types.choice(AnonymousPolicy.class),
+                    "loopback",
+                    "Who may connect without credentials: true, false, or loopback (this host);"
+                            + " false if there is any other way");
+
+    static final Key<ClientIdPolicy> CLIENT_ID =
+            KEYS.of(
+                    "auth.clientId",
+                    Types.choice(ClientIdPolicy.class),
+                    "any",
+                    "Client ids that a user may have: any, user (its name), or user-prefix (its name,"
+                            + " also with more behind a character like -)");
+
+    static final Key<TakeoverPolicy> TAKEOVER =
+            KEYS.of(
+                    "auth.takeover",
+                    Types.choice(TakeoverPolicy.class),
+                    "same-user",
+                    "Who gets the session that a client id has: same-user, or any who logs in with it;"
+                            + " a session without a user is always for any");
+
+    public static AuthConfig from(Values values, Problems problems) {
+        return new AuthConfig(
+                values.get(ALLOW_ANONYMOUS),
+                values.get(CLIENT_ID),
+                values.get(TAKEOVER),
+                values.get(PasswordConfig.FAILURES_MAX),
+                CertificateConfig.from(values),
+                PasswordConfig.from(values, problems),
+                JwtKeys.from(values, problems),
+                WebhookConfig.from(values, problems));
+    }
+
+    /** True if clients can prove who they are by something other than a certificate. */
+    public boolean knowsUsers() {
+        return passwords.isPresent() || jwt.isPresent() || webhook.isPresent();
+    }
+
+    /** True if somebody who has proven to be a user can come under another's client id. */
+    public boolean leavesClientIdsFree() {
+        return clientId == ClientIdPolicy.ANY
+                && (passwords.isPresent()
+                        || webhook.isPresent()
+                        || jwt.isPresent() && jwt.get().claims().clientId().isEmpty());
+    }
+}

@@ -1,0 +1,35 @@
+package io.carillon.config.auth;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+
+/**
+ * The meaning of clients' certificates, where a listener asks for them.
+ *
+ * @param userName what names the user; NONE if something else has to say who it is
+ * @param clientId what the client id has to be; NONE for any
+ */
+public record CertificateConfig(CertificateName userName, CertificateName clientId) {
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    public static final Key<CertificateName> USER_NAME =
+            KEYS.of(
+                    "auth.certificate.userName",
+                    Types.choice(CertificateName.class),
+                    "cn",
+                    "User name by client certificate: cn, dn, san-dns, san-email, san-uri; none"
+                            + " if a password is needed too");
+
+    public static final Key<CertificateName> CLIENT_ID =
+            KEYS.of(
+                    "auth.certificate.clientId",
+                    Types.choice(CertificateName.class),
+                    "none",
+                    "Client id that a certificate is for: one of the same; none for any");
+
+    static CertificateConfig from(Values values) {
+        return new CertificateConfig(values.get(USER_NAME), values.get(CLIENT_ID));
+    }
+}

@@ -1,0 +1,61 @@
+package io.carillon.config.auth;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Clients that show a token (JWT) as their password. Source: RFC 7519, RFC 8725.
+ *
+ * @param keys the public keys of who makes tokens; there is at least this or a secret
+ * @param secret file of what is shared with who makes tokens, for HMAC only
+ * @param algorithms of signatures that are accepted, such as ES256; never empty
+ * @param issuer whose tokens are accepted; empty for whoever has a key
+ * @param audiences one of which a token has to be for; empty for any
+ * @param clockSkewSeconds by which the clocks of issuer and broker may differ
+ */
+public record JwtConfig(
+        Optional<PublicKeys> keys,
+        Optional<Path> secret,
+        List<String> algorithms,
+        Optional<String> issuer,
+        List<String> audiences,
+        long clockSkewSeconds,
+        Claims claims) {
+
+    /** What is allowed and probably not meant. */
+    public List<String> warnings() {
+        return audiences.isEmpty()
+                ? List.of(
+                        "auth.jwt.audience is not set: tokens that were made for other services let"
+                                + " clients in here, too")
+                : List.of();
+    }
+
+    /** Where public keys come from. */
+    public sealed interface PublicKeys {
+        /** A file: a JSON Web Key Set (RFC 7517, 5), or PEM with keys or certificates. */
+        record File(Path path) implements PublicKeys {}
+
+        /**
+         * A JSON Web Key Set that a service has.
+         *
+         * @param refreshMillis after which it is fetched again
+         */
+        record Url(RemoteConfig service, long refreshMillis) implements PublicKeys {}
+    }
+
+    /**
+     * The names of claims; a dot leads into an object.
+     *
+     * @param clientId says the only client id that the token is for
+     * @param publish says the only topics that its client may publish to
+     * @param subscribe says the only topics that its client may subscribe to
+     */
+    public record Claims(
+            String userName,
+            Optional<String> clientId,
+            Optional<String> groups,
+            Optional<String> publish,
+            Optional<String> subscribe) {}
+}

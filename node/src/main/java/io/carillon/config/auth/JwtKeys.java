@@ -1,0 +1,232 @@
+package io.carillon.config.auth;
+
+import io.carillon.config.auth.JwtConfig.PublicKeys;
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.ServiceUrl;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
+import io.carillon.config.schema.ValueType;
+import io.carillon.config.schema.Values;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The keys {@code auth.jwt.*}, and what must hold between them. */
+public final class JwtKeys {
+    private static final String PREFIX = "auth.jwt.";
+    private static final long FETCH_TIMEOUT_MILLIS = 5_000;
+    private static final ValueType<String> CLAIM =
+            Types.text(Pattern.compile("[^\\s,]{1,200}"), "the name of a claim");
+
+    private static final ValueType<String> PLACE =
+            new ValueType<>() {
+                @Override
+                public String parse(String text) throws InvalidValue {
+                    return isUrl(text)
+                            ? ServiceUrl.TYPE.canonical(text)
+                            : Types.PATH.canonical(text);
+                }
+
+                @Override
+                public String format(String value) {
+                    return value;
+                }
+
+                @Override
+                public List<String> takes() {
+                    return Stream.of(ServiceUrl.TYPE, Types.PATH)
+                            .flatMap(each -> each.takes().stream())
+                            .toList();
+                }
+            };
+
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    public static final Key<String> PUBLIC_KEYS =
+            KEYS.optional(
+                    PREFIX + "keys",
+                    PLACE,
+                    "https://login.example.org/keys",
+                    "Public keys of who makes tokens: URL or file of a key set (JWKS), or a PEM"
+                            + " file");
+
+    static final Key<Path> KEYS_CA =
+            KEYS.optional(
+                    PREFIX + "keysCa",
+                    Types.PATH,
+                    "issuer-ca.pem",
+                    "PEM file of who signs that URL's certificate; without it those that Java"
+                            + " knows");
+
+    static final Key<Long> KEYS_REFRESH =
+            KEYS.of(
+                    PREFIX + "keysRefresh",
+                    Units.millis("10s", "1d"),
+                    "10m",
+                    "Time until that URL is read again; a key that is missing is looked for at"
+                            + " once");
+
+    public static final Key<Path> SECRET_FILE =
+            KEYS.optional(
+                    PREFIX + "secretFile",
+                    Types.PATH,
+                    "issuer-secret",
+                    "File of the secret for HS256, HS384 and HS512, without its line end");
+
+    static final Key<List<String>> ALGORITHMS =
+            KEYS.optional(
+                    PREFIX + "algorithms",
+                    Types.list(
+                            Types.text(
+                                    Pattern.compile("(ES|HS|PS|RS)(256|384|512)"),
+                                    "a signature algorithm: ES, RS, PS or HS with 256, 384 or"
+                                            + " 512")),
+                    "ES256, RS256, HS256",
+                    "Signatures that are accepted; all others are refused");
+
+    static final Key<String> ISSUER =
+            KEYS.optional(
+                    PREFIX + "issuer",
+                    Types.text(Pattern.compile("\\S{1,1000}"), "an issuer, without spaces"),
+                    "https://login.example.org",
+                    "Who has to have made the token (iss)");
+
+    public static final Key<List<String>> AUDIENCE =
+            KEYS.optional(
+                    PREFIX + "audience",
+                    Types.list(
+                            Types.text(
+                                    Pattern.compile("\\S{1,1000}"), "an audience, without spaces")),
+                    "mqtt",
+                    "Whom the token has to be for (aud); one of these is enough");
+
+    static final Key<Long> CLOCK_SKEW =
+            KEYS.of(
+                    PREFIX + "clockSkew",
+                    Units.millis("0", "5m"),
+                    "30s",
+                    "How far the issuer's clock may be from this node's");
+
+    static final Key<String> USER_CLAIM =
+            KEYS.of(PREFIX + "userClaim", CLAIM, "sub", "Claim of the user name");
+
+    static final Key<String> CLIENT_ID_CLAIM =
+            KEYS.optional(
+                    PREFIX + "clientIdClaim",
+                    CLAIM,
+                    "client_id",
+                    "Claim of the only client id that a token is for");
+
+    static final Key<String> GROUPS_CLAIM =
+            KEYS.optional(
+                    PREFIX + "groupsClaim",
+                    CLAIM,
+                    "realm_access.roles",
+                    "Claim of the user's groups; a dot leads into an object");
+
+    static final Key<String> PUBLISH_CLAIM =
+            KEYS.optional(
+                    PREFIX + "publishClaim",
+                    CLAIM,
+                    "mqtt.publish",
+                    "Claim of the only topics to publish to; a token without it may publish"
+                            + " nothing");
+
+    static final Key<String> SUBSCRIBE_CLAIM =
+            KEYS.optional(
+                    PREFIX + "subscribeClaim",
+                    CLAIM,
+                    "mqtt.subscribe",
+                    "Claim of the only topics to subscribe to; likewise");
+
+    private JwtKeys() {}
+
+    /** Empty if no keys are named. */
+    static Optional<JwtConfig> from(Values values, Problems problems) {
+        if (!values.isGiven(PUBLIC_KEYS.path()) && !values.isGiven(SECRET_FILE.path())) {
+            refuseWithoutKeys(values, problems);
+            return Optional.empty();
+        }
+        check(values, problems);
+        return Optional.of(
+                new JwtConfig(
+                        values.find(PUBLIC_KEYS).map(place -> publicKeys(place, values)),
+                        values.find(SECRET_FILE),
+                        values.find(ALGORITHMS).orElse(List.of()),
+                        values.find(ISSUER),
+                        values.find(AUDIENCE).orElse(List.of()),
+                        TimeUnit.MILLISECONDS.toSeconds(values.get(CLOCK_SKEW)),
+                        new JwtConfig.Claims(
+                                values.get(USER_CLAIM),
+                                values.find(CLIENT_ID_CLAIM),
+                                values.find(GROUPS_CLAIM),
+                                values.find(PUBLISH_CLAIM),
+                                values.find(SUBSCRIBE_CLAIM))));
+    }
+
+    private static PublicKeys publicKeys(String place, Values values) {
+        return isUrl(place)
+                ? new PublicKeys.Url(
+                        new RemoteConfig(
+                                URI.create(place), values.find(KEYS_CA), FETCH_TIMEOUT_MILLIS),
+                        values.get(KEYS_REFRESH))
+                : new PublicKeys.File(Path.of(place));
+    }
+
+    private static boolean isUrl(String place) {
+        return place.contains("://");
+    }
+
+    /** Whoever sets the issuer and no keys believes that tokens are checked. */
+    private static void refuseWithoutKeys(Values values, Problems problems) {
+        for (Key<?> key : KEYS.all()) {
+            if (key.standard() == null && values.isGiven(key.path())) {
+                problems.add(
+                        values.origin(key.path()),
+                        key.path()
+                                + " needs keys that verify tokens: set "
+                                + PUBLIC_KEYS.path()
+                                + " or "
+                                + SECRET_FILE.path());
+                return;
+            }
+        }
+    }
+
+    private static void check(Values values, Problems problems) {
+        Optional<Path> keysFile = values.find(PUBLIC_KEYS).filter(at -> !isUrl(at)).map(Path::of);
+        keysFile.ifPresent(file -> values.requireReadable(PUBLIC_KEYS.path(), file, problems));
+        for (Key<Path> key : List.of(KEYS_CA, SECRET_FILE)) {
+            values.file(key, problems);
+        }
+        List<String> algorithms = values.find(ALGORITHMS).orElse(List.of());
+        if (algorithms.isEmpty()) {
+            problems.add("auth.jwt needs " + ALGORITHMS.path() + ": " + ALGORITHMS.comment());
+            return;
+        }
+        long hmac = algorithms.stream().filter(each -> each.startsWith("HS")).count();
+        together(SECRET_FILE, hmac > 0, "HS256", values, problems);
+        together(PUBLIC_KEYS, hmac < algorithms.size(), "ES256", values, problems);
+    }
+
+    /** A key without its algorithms verifies nothing, and the other way round. */
+    private static void together(
+            Key<?> key, boolean algorithm, String such, Values values, Problems problems) {
+        if (values.isGiven(key.path()) != algorithm) {
+            problems.add(
+                    key.path()
+                            + " and an algorithm such as "
+                            + such
+                            + " in "
+                            + ALGORITHMS.path()
+                            + " need each other");
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.carillon.config.auth;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.ServiceUrl;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
+import io.carillon.config.schema.Values;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A service of the administrator's that decides who may connect.
+ *
+ * @param headerFile holds a header by which the broker proves itself
+ * @param callsMax at once; more wait
+ * @param cacheMillis for which an answer is remembered; 0 for not at all
+ * @param cacheEntriesMax answers that are remembered
+ */
+public record WebhookConfig(
+        RemoteConfig service,
+        Optional<Path> headerFile,
+        int callsMax,
+        long cacheMillis,
+        int cacheEntriesMax,
+        Silence silence) {
+
+    /** What becomes of a client while the service gives no answer. */
+    public enum Silence {
+        /** It is not let in. */
+        DENY,
+        /** The next check decides; without one it is anonymous. */
+        NEXT
+    }
+
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    public static final Key<URI> URL =
+            KEYS.optional(
+                    "auth.http.url",
+                    ServiceUrl.TYPE,
+                    "https://accounts.example.org/mqtt",
+                    "URL that is asked about clients that no other check knows, by POST with JSON");
+
+    static final Key<Path> CA =
+            KEYS.optional(
+                    "auth.http.ca",
+                    Types.PATH,
+                    "accounts-ca.pem",
+                    "PEM file of who signs its certificate; without it those that Java knows");
+
+    static final Key<Path> HEADER_FILE =
+            KEYS.optional(
+                    "auth.http.headerFile",
+                    Types.PATH,
+                    "accounts-header",
+                    "File of one header line to send along, such as Authorization: Bearer ...");
+
+    static final Key<Long> TIMEOUT =
+            KEYS.of("auth.http.timeout", Units.millis("100ms", "1m"), "3s", "Time for an answer");
+
+    static final Key<Integer> CALLS_MAX =
+            KEYS.of(
+                    "auth.http.maxCalls",
+                    Types.integer(1, 10_000),
+                    "64",
+                    "Most questions at once; further clients wait");
+
+    static final Key<Long> CACHE =
+            KEYS.of(
+                    "auth.http.cache",
+                    Units.orWord("off", 0, Units.millis("1s", "1d")),
+                    "1m",
+                    "Time for which an answer holds for the same client and password; off for"
+                            + " none");
+
+    static final Key<Integer> CACHE_ENTRIES =
+            KEYS.of(
+                    "auth.http.maxCacheEntries",
+                    Types.integer(1, 10_000_000),
+                    "10000",
+                    "Most answers that are remembered");
+
+    static final Key<Silence> SILENCE =
+            KEYS.of(
+                    "auth.http.noAnswer",
+                    Types.choice(Silence.class),
+                    "deny",
+                    "Without an answer: deny, or next (the client is as one that nobody knows)");
+
+    /** Empty without a URL. */
+    static Optional<WebhookConfig> from(Values values, Problems problems) {
+        for (Key<Path> key : List.of(CA, HEADER_FILE)) {
+            values.file(key, problems);
+        }
+        return values.find(URL)
+                .map(
+                        url ->
+                                new WebhookConfig(
+                                        new RemoteConfig(url, values.find(CA), values.get(TIMEOUT)),
+                                        values.find(HEADER_FILE),
+                                        values.get(CALLS_MAX),
+                                        values.get(CACHE),
+                                        values.get(CACHE_ENTRIES),
+                                        values.get(SILENCE)));
+    }
+}

@@ -1,0 +1,5 @@
+/** The keys of authentication and access control. */
+@NullMarked
+package io.carillon.config.auth;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,28 @@
+package io.carillon.config.bridge;
+
+import java.util.List;
+
+/**
+ * A bridge to another broker.
+ *
+ * @param topics what passes, the first that matches a topic decides; at least one
+ * @param cleanStart true if neither broker keeps anything for it while they are apart
+ * @param inflightMax unfinished QoS 1 and 2 messages each way
+ * @param queueMessagesMax what waits on disk for the other broker
+ * @param queueBytesMax the same in bytes
+ * @param retryMillisMax the longest time until it tries to connect again
+ * @param stateTopic where clients of this broker find whether the bridge is up
+ */
+public record BridgeConfig(
+        String name,
+        BridgeRemoteConfig remote,
+        List<BridgeTopic> topics,
+        boolean cleanStart,
+        int inflightMax,
+        int queueMessagesMax,
+        long queueBytesMax,
+        long retryMillisMax,
+        String stateTopic) {
+    /** The most that {@code inflightMax} can be. */
+    public static final int INFLIGHT_MAX = 1_000;
+}

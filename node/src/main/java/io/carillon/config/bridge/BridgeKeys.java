@@ -1,0 +1,222 @@
+package io.carillon.config.bridge;
+
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Section;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
+import io.carillon.config.schema.ValueType;
+import io.carillon.config.schema.Values;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.Topic;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The keys {@code bridges.NAME.*} and what must hold among them. */
+public final class BridgeKeys {
+    static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<List<BindAddress>> REMOTES =
+            KEYS.optional(
+                    "bridges.*.remotes",
+                    Types.list(Types.REACHABLE),
+                    "broker-1.example.org:1883, broker-2.example.org:1883",
+                    "HOST:PORT of the other broker; several are tried in turn");
+
+    static final Key<List<BridgeTopic>> TOPICS =
+            KEYS.optional(
+                    "bridges.*.topics",
+                    Types.list(BridgeTopic.TYPE),
+                    "sensors/# out 1 \"\" plant-7/, commands/# in 1",
+                    "What passes: PATTERN [out|in|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]], as in"
+                            + " Mosquitto");
+
+    static final Key<String> PROTOCOL =
+            KEYS.of(
+                    "bridges.*.protocol",
+                    Types.text(Pattern.compile("5|3\\.1\\.1"), "5 or 3.1.1"),
+                    "5",
+                    "Version of MQTT: 5 or 3.1.1, which passes on no properties");
+
+    static final Key<String> CLIENT_ID =
+            KEYS.optional(
+                    "bridges.*.clientId",
+                    text("a client id"),
+                    "carillon-plant",
+                    "Client id at the other broker, like no other there; without it CLUSTER-NAME or"
+                            + " NODE-NAME");
+
+    static final Key<String> USER_NAME =
+            KEYS.optional(
+                    "bridges.*.userName", text("a user name"), "plant-7", "User name for it there");
+
+    static final Key<Path> PASSWORD_FILE =
+            KEYS.optional(
+                    "bridges.*.passwordFile",
+                    Types.PATH,
+                    "plant-password",
+                    "File with the password or token for it there, read at each connection");
+
+    static final Key<Boolean> CLEAN_START =
+            KEYS.of(
+                    "bridges.*.cleanStart",
+                    Types.BOOLEAN,
+                    "false",
+                    "Whether both brokers forget what it should get while they are apart");
+
+    static final Key<Long> KEEP_ALIVE =
+            KEYS.of(
+                    "bridges.*.keepAlive",
+                    Units.millis("5s", "18h"),
+                    "1m",
+                    "A connection that is silent for so long is taken for broken soon after");
+
+    static final Key<Integer> INFLIGHT_MAX =
+            KEYS.of(
+                    "bridges.*.maxInflight",
+                    Types.integer(1, BridgeConfig.INFLIGHT_MAX),
+                    "500",
+                    "Most unacknowledged QoS 1 and 2 messages each way");
+
+    static final Key<Integer> QUEUE_MESSAGES_MAX =
+            KEYS.of(
+                    "bridges.*.queue.maxMessages",
+                    Types.integer(1, 100_000_000),
+                    "1000000",
+                    "Most messages that wait for the other broker, on disk; then mqtt.queue.policy"
+                            + " holds");
+
+    static final Key<Long> QUEUE_BYTES_MAX =
+            KEYS.of(
+                    "bridges.*.queue.maxBytes",
+                    Units.bytes("1KiB", "1TiB"),
+                    "1GiB",
+                    "Most bytes that wait for the other broker");
+
+    static final Key<Long> RETRY_MAX =
+            KEYS.of(
+                    "bridges.*.maxRetryDelay",
+                    Units.millis("1s", "1d"),
+                    "1m",
+                    "Longest time until it tries to connect again; the first is a second");
+
+    static final Key<String> STATE_TOPIC =
+            KEYS.optional(
+                    "bridges.*.stateTopic",
+                    text("a topic"),
+                    "$SYS/broker/connection/plant/state",
+                    "Topic here with 1 while it is connected, else 0; without it the one that"
+                            + " Mosquitto has");
+
+    static final Key<String> REMOTE_STATE_TOPIC =
+            KEYS.optional(
+                    "bridges.*.remoteStateTopic",
+                    text("a topic"),
+                    "bridges/plant-7",
+                    "The same for a topic at the other broker; without it there is none");
+
+    public static final Section SECTION =
+            Section.of("bridges", "Other brokers, by a name.", KEYS, BridgeTlsConfig.KEYS);
+
+    private BridgeKeys() {}
+
+    /** The bridges, in the order in which they are given. */
+    public static Map<String, BridgeConfig> from(Values values, Problems problems) {
+        Map<String, BridgeConfig> bridges = new LinkedHashMap<>();
+        for (String name : values.names("bridges")) {
+            one(name, values, problems).ifPresent(bridge -> bridges.put(name, bridge));
+        }
+        return Collections.unmodifiableMap(bridges);
+    }
+
+    private static Optional<BridgeConfig> one(String name, Values values, Problems problems) {
+        Optional<List<BindAddress>> remotes = values.find(REMOTES, REMOTES.path(name));
+        Optional<List<BridgeTopic>> topics = values.find(TOPICS, TOPICS.path(name));
+        boolean v5 = get(PROTOCOL, name, values).equals("5");
+        Optional<String> userName = values.find(USER_NAME, USER_NAME.path(name));
+        Optional<Path> password = values.file(PASSWORD_FILE, PASSWORD_FILE.path(name), problems);
+        if (password.isPresent() && userName.isEmpty() && !v5) {
+            // [MQTT3-3.1.2-22]
+            problems.add(
+                    PASSWORD_FILE.path(name)
+                            + " needs "
+                            + USER_NAME.path(name)
+                            + ": MQTT 3.1.1 has no password without a user name");
+        }
+        String stateTopic =
+                topic(STATE_TOPIC, name, values, problems)
+                        .orElse("$SYS/broker/connection/" + name + "/state");
+        Optional<String> remoteStateTopic = topic(REMOTE_STATE_TOPIC, name, values, problems);
+        Optional<BridgeTlsConfig> tls = BridgeTlsConfig.from(values, name, problems);
+        require(name, REMOTES, remotes, problems);
+        require(name, TOPICS, topics, problems);
+        if (remotes.isEmpty() || topics.isEmpty()) {
+            return Optional.empty();
+        }
+        BridgeRemoteConfig remote =
+                new BridgeRemoteConfig(
+                        remotes.get(),
+                        v5,
+                        values.find(CLIENT_ID, CLIENT_ID.path(name))
+                                .orElseGet(() -> clientId(name, values)),
+                        userName,
+                        password,
+                        tls,
+                        (int) (get(KEEP_ALIVE, name, values) / 1_000),
+                        remoteStateTopic);
+        return Optional.of(
+                new BridgeConfig(
+                        name,
+                        remote,
+                        topics.get(),
+                        get(CLEAN_START, name, values),
+                        get(INFLIGHT_MAX, name, values),
+                        get(QUEUE_MESSAGES_MAX, name, values),
+                        get(QUEUE_BYTES_MAX, name, values),
+                        get(RETRY_MAX, name, values),
+                        stateTopic));
+    }
+
+    /** The same at all nodes of a cluster, since the bridge may be at any of them. */
+    private static String clientId(String name, Values values) {
+        Key<String> owner = values.get(ClusterKeys.ENABLED) ? ClusterKeys.NAME : NodeKeys.NAME;
+        return values.get(owner) + "-" + name;
+    }
+
+    private static Optional<String> topic(
+            Key<String> key, String name, Values values, Problems problems) {
+        String path = key.path(name);
+        Optional<String> topic = values.find(key, path);
+        if (topic.isPresent()) {
+            try {
+                Topic.of(topic.get());
+            } catch (InvalidTopic e) {
+                problems.add(values.origin(path), path + ": " + e.getMessage());
+            }
+        }
+        return topic;
+    }
+
+    private static <T> T get(Key<T> key, String name, Values values) {
+        return values.find(key, key.path(name)).orElseThrow();
+    }
+
+    private static void require(String name, Key<?> key, Optional<?> value, Problems problems) {
+        if (value.isEmpty()) {
+            problems.add("bridge " + name + " needs " + key.path(name) + ": " + key.comment());
+        }
+    }
+
+    private static ValueType<String> text(String what) {
+        return Types.text(Pattern.compile("\\P{Cntrl}{1,256}"), what + " of 1 to 256 characters");
+    }
+}

@@ -1,0 +1,24 @@
+package io.carillon.config.bridge;
+
+import io.carillon.config.schema.BindAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The other broker of a bridge, and how the bridge connects there.
+ *
+ * @param addresses tried in turn; at least one
+ * @param v5 whether it is spoken to by MQTT 5.0, else by 3.1.1
+ * @param passwordFile of a password or a token; read at each connection
+ * @param stateTopic where that broker is told whether the bridge is up
+ */
+public record BridgeRemoteConfig(
+        List<BindAddress> addresses,
+        boolean v5,
+        String clientId,
+        Optional<String> userName,
+        Optional<Path> passwordFile,
+        Optional<BridgeTlsConfig> tls,
+        int keepAliveSeconds,
+        Optional<String> stateTopic) {}

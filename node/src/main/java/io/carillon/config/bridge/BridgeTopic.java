@@ -1,0 +1,150 @@
+package io.carillon.config.bridge;
+
+import static io.carillon.config.schema.Types.quote;
+
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.ValueType;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A topic that a bridge passes on, written as Mosquitto's {@code topic} lines are: {@code PATTERN
+ * [out | in | both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]]}, with {@code ""} for what is empty.
+ *
+ * @param pattern what follows the prefix, with wildcards; empty for the one topic that each prefix
+ *     is
+ * @param qos the highest QoS at which messages pass, 0 to 2
+ * @param localPrefix what topics begin with at this broker; without wildcards, may be empty
+ * @param remotePrefix what they begin with at the other one
+ */
+public record BridgeTopic(
+        String pattern, Direction direction, int qos, String localPrefix, String remotePrefix) {
+
+    /** From where to where. */
+    public enum Direction {
+        /** From this broker to the other one. */
+        OUT,
+        IN,
+        BOTH
+    }
+
+    private static final String EMPTY = "\"\"";
+    private static final String FORM =
+            "PATTERN [out|in|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]], such as 'sensors/# out 1'";
+
+    static final ValueType<BridgeTopic> TYPE =
+            new ValueType<>() {
+                @Override
+                public BridgeTopic parse(String text) throws InvalidValue {
+                    return BridgeTopic.parse(text);
+                }
+
+                @Override
+                public String format(BridgeTopic value) {
+                    return value.toString();
+                }
+
+                @Override
+                public boolean mayHoldComma() {
+                    return true;
+                }
+
+                @Override
+                public List<String> takes() {
+                    return Arrays.stream(Direction.values())
+                            .map(each -> "PATTERN %s QOS LOCAL REMOTE".formatted(lower(each)))
+                            .toList();
+                }
+            };
+
+    /** True if messages of this broker go to the other one. */
+    public boolean isOut() {
+        return direction != Direction.IN;
+    }
+
+    /** True if messages of the other broker come to this one. */
+    public boolean isIn() {
+        return direction != Direction.OUT;
+    }
+
+    private static BridgeTopic parse(String text) throws InvalidValue {
+        String[] words = text.split("\\s+");
+        if (text.isEmpty() || words.length > 5 || words.length == 4) {
+            throw new InvalidValue(quote(text) + " is not " + FORM);
+        }
+        BridgeTopic topic =
+                new BridgeTopic(
+                        word(words, 0),
+                        direction(words.length > 1 ? words[1] : "out", text),
+                        qos(words.length > 2 ? words[2] : "0", text),
+                        word(words, 3),
+                        word(words, 4));
+        checkFilter(topic.localPrefix(), topic.pattern(), text);
+        checkFilter(topic.remotePrefix(), topic.pattern(), text);
+        return topic;
+    }
+
+    private static String word(String[] words, int index) throws InvalidValue {
+        if (index >= words.length || words[index].equals(EMPTY)) {
+            return "";
+        }
+        if (words[index].startsWith("\"") || words[index].endsWith("\"")) {
+            // It would be a topic with quotes in its name, of which no message ever comes.
+            throw new InvalidValue(
+                    "write " + quote(words[index].replace("\"", "")) + " without double quotes");
+        }
+        return words[index];
+    }
+
+    private static Direction direction(String word, String text) throws InvalidValue {
+        for (Direction direction : Direction.values()) {
+            if (lower(direction).equals(word)) {
+                return direction;
+            }
+        }
+        throw new InvalidValue(
+                quote(text) + " has " + quote(word) + " where out, in or both belongs: " + FORM);
+    }
+
+    private static int qos(String word, String text) throws InvalidValue {
+        if (!word.matches("[012]")) {
+            throw new InvalidValue(
+                    quote(text) + " has " + quote(word) + " where QoS 0, 1 or 2 belongs: " + FORM);
+        }
+        return Integer.parseInt(word);
+    }
+
+    private static void checkFilter(String prefix, String pattern, String text)
+            throws InvalidValue {
+        if (prefix.indexOf('+') >= 0 || prefix.indexOf('#') >= 0) {
+            throw new InvalidValue(quote(text) + " has a wildcard in the prefix " + quote(prefix));
+        }
+        try {
+            if (TopicFilter.of(prefix + pattern).isShared()) {
+                throw new InvalidValue(quote(text) + ": a bridge has no shared subscriptions");
+            }
+        } catch (InvalidTopic e) {
+            throw new InvalidValue(quote(text) + ": " + e.getMessage());
+        }
+    }
+
+    private static String lower(Direction direction) {
+        return direction.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String orEmpty(String word) {
+        return word.isEmpty() ? EMPTY : word;
+    }
+
+    /** The text that {@link #parse} reads as this again. */
+    @Override
+    public String toString() {
+        String line = orEmpty(pattern) + " " + lower(direction) + " " + qos;
+        return localPrefix.isEmpty() && remotePrefix.isEmpty()
+                ? line
+                : line + " " + orEmpty(localPrefix) + " " + orEmpty(remotePrefix);
+    }
+}

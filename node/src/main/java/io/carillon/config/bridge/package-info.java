@@ -1,0 +1,5 @@
+/** The keys of bridges. */
+@NullMarked
+package io.carillon.config.bridge;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,182 @@
+package io.carillon.config.cluster;
+
+import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Origin;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
+import io.carillon.config.schema.Values;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The keys {@code cluster.*} and what must hold among them. On a standalone node only {@link
+ * #SHARDS} counts; the rest is neither checked nor used.
+ */
+public final class ClusterKeys {
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    public static final Key<Boolean> ENABLED =
+            KEYS.of(
+                    "cluster.enabled",
+                    Types.BOOLEAN,
+                    "false",
+                    "Be one broker with other nodes; needs node.name");
+
+    public static final Key<String> NAME =
+            KEYS.of(
+                    "cluster.name",
+                    Types.text(
+                            NodeKeys.NAME_FORM,
+                            "a cluster name: 1 to 63 letters, digits, '.', '_' or '-', the first a"
+                                    + " letter or digit"),
+                    "carillon",
+                    "Name of the cluster; nodes of another one are refused");
+
+    public static final Key<Integer> SIZE =
+            KEYS.of(
+                    "cluster.size",
+                    Types.integer(1, 100),
+                    "3",
+                    "Nodes that the cluster has; more than half of them have to be in reach");
+
+    public static final Key<Integer> SHARDS =
+            KEYS.of(
+                    "cluster.shards",
+                    Types.integer(1, 1024),
+                    "16",
+                    "Parts of all durable state; fixed once the data folder is made");
+
+    public static final Key<Integer> REPLICAS =
+            KEYS.clusterWide(
+                    "cluster.replicas",
+                    Types.oneOf(1, 2, 3, 5),
+                    "3",
+                    "Copies of durable state: 3 survive the loss of one node, 5 of two, 1 and 2 of"
+                            + " none");
+
+    public static final Key<List<String>> FOUNDERS =
+            KEYS.optional(
+                    "cluster.founders",
+                    Types.list(NodeKeys.NAME.type()),
+                    "node-1, node-2, node-3",
+                    "Names of all nodes that found the cluster; without it whoever comes first");
+
+    public static final Key<String> ZONE =
+            KEYS.optional(
+                    "cluster.zone",
+                    Types.text(
+                            Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}"),
+                            "a zone: 1 to 63 letters, digits, '.', '_', '/' or '-', the first a"
+                                    + " letter or digit"),
+                    "eu-central-1a",
+                    "What fails together with this node; copies are kept in different zones");
+
+    public static final Key<Long> FILL_BYTES_PER_SECOND =
+            KEYS.of(
+                    "cluster.fillBytesPerSecond",
+                    Units.bytes("64KiB", "1TiB"),
+                    "32MiB",
+                    "Most bytes a second that this node sends to fill new copies of shards");
+
+    public static final Key<Long> COMPARE_EVERY =
+            KEYS.of(
+                    "cluster.compareEvery",
+                    Units.millis("1s", "30d"),
+                    "1h",
+                    "How often the copies of a shard are compared");
+
+    public static final Key<Long> DRAIN_TIMEOUT =
+            KEYS.of(
+                    "cluster.drainTimeout",
+                    Units.millis("0", "1h"),
+                    "20s",
+                    "Longest time that a stopping node hands its shards on; part of"
+                            + " node.shutdownTimeout");
+
+    public static final Key<Long> MINORITY_GRACE =
+            KEYS.of(
+                    "cluster.minorityGrace",
+                    Units.millis("0", "1h"),
+                    "3s",
+                    "How long clients stay connected once less than the majority is in reach");
+
+    private ClusterKeys() {}
+
+    public static void check(Values values, Problems problems) {
+        if (!values.get(ENABLED)) {
+            return;
+        }
+        if (values.origin(NodeKeys.NAME.path()).equals(Origin.DEFAULT)) {
+            problems.add(
+                    "a node of a cluster needs node.name: the name belongs to its data folder, and"
+                            + " the name of the host may change");
+        }
+        int size = values.get(SIZE);
+        int replicas = values.get(REPLICAS);
+        if (replicas > size) {
+            problems.add(
+                    values.origin(REPLICAS.path()),
+                    "cluster.replicas: "
+                            + replicas
+                            + " copies need as many nodes, and cluster.size is "
+                            + size);
+        }
+        List<String> founders = values.find(FOUNDERS).orElse(List.of());
+        if (!founders.isEmpty() && new HashSet<>(founders).size() != size) {
+            problems.add(
+                    values.origin(FOUNDERS.path()),
+                    "cluster.founders: name all " + size + " (cluster.size) of them once, or none");
+        }
+        long delayMillis = values.get(NodeKeys.SHUTDOWN_DELAY);
+        if (delayMillis + values.get(DRAIN_TIMEOUT) >= values.get(NodeKeys.SHUTDOWN_TIMEOUT)) {
+            problems.add(
+                    values.origin(DRAIN_TIMEOUT.path()),
+                    "cluster.drainTimeout"
+                            + (delayMillis > 0 ? " and node.shutdownDelay together have" : " has")
+                            + " to be shorter than node.shutdownTimeout, which ends the process");
+        }
+        AddressConfig.check(values, problems);
+        DiscoveryKeys.check(values, problems);
+        PeerTlsConfig.check(values, problems);
+    }
+
+    /** What is allowed and probably not meant: one sentence each. */
+    public static List<String> warnings(
+            int size, AddressConfig addresses, DiscoveryConfig discovery, boolean hasTls) {
+        List<String> warnings = new ArrayList<>();
+        if (size > 1 && discovery.equals(new DiscoveryConfig.Seeds(List.of()))) {
+            warnings.add(
+                    "cluster.seeds is empty: this node looks for nobody and waits for nodes that"
+                            + " have its address among their seeds");
+        }
+        if (!discovery.isThisHost()) {
+            unreachable("cluster.bind", addresses.member(), warnings);
+            unreachable("cluster.peerBind", addresses.peer(), warnings);
+        }
+        if (!hasTls && !addresses.peerBind().isLoopback()) {
+            warnings.add(
+                    "cluster.tls is not set: whoever reaches cluster.peerBind "
+                            + addresses.peerBind()
+                            + " can pass for a node, read all messages and call the admin API."
+                            + " Give the nodes certificates, or let nobody else reach that port");
+        }
+        return warnings;
+    }
+
+    private static void unreachable(String key, BindAddress address, List<String> warnings) {
+        if (address.isLoopback()) {
+            warnings.add(
+                    key
+                            + " "
+                            + address
+                            + " can be reached from this host only, and nodes are looked for on"
+                            + " others");
+        }
+    }
+}

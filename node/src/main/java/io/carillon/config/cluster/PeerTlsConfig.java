@@ -1,0 +1,74 @@
+package io.carillon.config.cluster;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+import io.carillon.pem.KeyPassword;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * With what nodes prove themselves to each other; all files are PEM.
+ *
+ * @param certificate this node's, with the chain that leads to the authority
+ * @param authority that signs the certificates of nodes and nothing else
+ */
+public record PeerTlsConfig(
+        Path certificate, Path privateKey, KeyPassword privateKeyPassword, Path authority) {
+    private static final String PREFIX = "cluster.tls.";
+
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<Path> CERTIFICATE =
+            KEYS.optional(
+                    PREFIX + "certificate",
+                    Types.PATH,
+                    "node.pem",
+                    "PEM file of this node's certificate and its chain, for cluster.peerBind");
+
+    static final Key<Path> PRIVATE_KEY =
+            KEYS.optional(
+                    PREFIX + "privateKey",
+                    Types.PATH,
+                    "node.key",
+                    "PEM file of the certificate's private key");
+
+    static final Key<String> PRIVATE_KEY_PASSWORD = KEYS.privateKeyPassword(PREFIX);
+
+    static final Key<Path> AUTHORITY =
+            KEYS.optional(
+                    PREFIX + "authority",
+                    Types.PATH,
+                    "nodes-ca.pem",
+                    "PEM file of the authority that signs certificates of nodes, and of nothing"
+                            + " else");
+
+    /** Those that belong together. */
+    static final List<Key<Path>> FILES = List.of(CERTIFICATE, PRIVATE_KEY, AUTHORITY);
+
+    /** Empty unless all are given. */
+    public static Optional<PeerTlsConfig> from(Values values) {
+        if (!FILES.stream().allMatch(key -> values.isGiven(key.path()))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new PeerTlsConfig(
+                        values.get(CERTIFICATE),
+                        values.get(PRIVATE_KEY),
+                        new KeyPassword(
+                                values.find(PRIVATE_KEY_PASSWORD), PRIVATE_KEY_PASSWORD.path()),
+                        values.get(AUTHORITY)));
+    }
+
+    static void check(Values values, Problems problems) {
+        boolean any = FILES.stream().anyMatch(key -> values.isGiven(key.path()));
+        for (Key<Path> key : FILES) {
+            if (values.file(key, problems).isEmpty() && any) {
+                problems.add("cluster.tls needs " + key.path() + ": " + key.comment());
+            }
+        }
+    }
+}

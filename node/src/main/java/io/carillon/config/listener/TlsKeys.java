@@ -1,0 +1,125 @@
+package io.carillon.config.listener;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The keys {@code listeners.NAME.tls.*}, and what must hold between them. */
+public final class TlsKeys {
+    private static final String PREFIX = "listeners.*.tls.";
+
+    static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<Path> CERTIFICATE =
+            KEYS.optional(
+                    PREFIX + "certificate",
+                    Types.PATH,
+                    "server.pem",
+                    "PEM file of the certificate and its chain; mqtts, wss and mqttsns need it");
+
+    static final Key<Path> PRIVATE_KEY =
+            KEYS.optional(
+                    PREFIX + "privateKey",
+                    Types.PATH,
+                    "server.key",
+                    "PEM file of the certificate's private key; mqtts, wss and mqttsns need it");
+
+    static final Key<String> PRIVATE_KEY_PASSWORD = KEYS.privateKeyPassword(PREFIX);
+
+    static final Key<Path> CLIENT_CA =
+            KEYS.optional(
+                    PREFIX + "clientCa",
+                    Types.PATH,
+                    "clients-ca.pem",
+                    "PEM file of the authorities that sign clients' certificates");
+
+    public static final Key<ClientAuth> CLIENT_AUTH =
+            KEYS.of(
+                    PREFIX + "clientAuth",
+                    Types.choice(ClientAuth.class),
+                    "none",
+                    "Client certificates: none, optional or required");
+
+    static final Key<Path> CLIENT_CRL =
+            KEYS.optional(
+                    PREFIX + "clientCrl",
+                    Types.PATH,
+                    "clients-crl.pem",
+                    "PEM file of revocation lists, one of each authority; without it none is"
+                            + " revoked");
+
+    public static final Key<List<String>> PROTOCOLS =
+            KEYS.of(
+                    PREFIX + "protocols",
+                    Types.list(Types.text(Pattern.compile("TLSv1\\.[23]"), "TLSv1.2 or TLSv1.3")),
+                    "TLSv1.2, TLSv1.3",
+                    "Versions of TLS that clients may use");
+
+    static final Key<List<String>> CIPHERS =
+            KEYS.optional(
+                    PREFIX + "ciphers",
+                    Types.list(
+                            Types.text(
+                                    Pattern.compile("TLS_[A-Z0-9_]+"),
+                                    "a cipher suite such as TLS_AES_128_GCM_SHA256")),
+                    "TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384",
+                    "Cipher suites that clients may use; without it those known as safe");
+
+    static final Key<Boolean> SMALL_RECORDS =
+            KEYS.of(
+                    PREFIX + "smallRecords",
+                    Types.BOOLEAN,
+                    "true",
+                    "Whether devices that ask for short TLS records (RFC 6066, RFC 8449) get them");
+
+    /** DTLS is 1.2, with the cipher suites that Java takes for safe. */
+    static final List<Key<?>> OF_STREAMS = List.of(PROTOCOLS, CIPHERS, SMALL_RECORDS);
+
+    private TlsKeys() {}
+
+    /** The TLS of a listener of that type; empty for plain types, and where a file is missing. */
+    static Optional<TlsConfig> from(
+            Values values, String name, ListenerType type, Problems problems) {
+        if (!type.isTls()) {
+            return Optional.empty();
+        }
+        Optional<Path> certificate = file(CERTIFICATE, values, name, true, problems);
+        Optional<Path> privateKey = file(PRIVATE_KEY, values, name, true, problems);
+        ClientAuth clientAuth =
+                values.find(CLIENT_AUTH, CLIENT_AUTH.path(name)).orElse(ClientAuth.NONE);
+        boolean needsCa = clientAuth != ClientAuth.NONE;
+        Optional<Path> clientCa = file(CLIENT_CA, values, name, needsCa, problems);
+        Optional<Path> clientCrl = file(CLIENT_CRL, values, name, false, problems);
+        if (certificate.isEmpty() || privateKey.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new TlsConfig(
+                        certificate.get(),
+                        privateKey.get(),
+                        values.find(PRIVATE_KEY_PASSWORD, PRIVATE_KEY_PASSWORD.path(name)),
+                        clientCa,
+                        clientCrl,
+                        clientAuth,
+                        values.find(PROTOCOLS, PROTOCOLS.path(name)).orElseThrow(),
+                        values.find(CIPHERS, CIPHERS.path(name)).orElse(List.of()),
+                        values.find(SMALL_RECORDS, SMALL_RECORDS.path(name)).orElseThrow()));
+    }
+
+    private static Optional<Path> file(
+            Key<Path> key, Values values, String name, boolean needed, Problems problems) {
+        String path = key.path(name);
+        Optional<Path> file = values.file(key, path, problems);
+        if (file.isEmpty() && needed) {
+            problems.add("listener " + name + " needs " + path + ": " + key.comment());
+        }
+
+        return file;
+    }
+}

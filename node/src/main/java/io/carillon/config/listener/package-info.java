@@ -1,0 +1,5 @@
+/** The keys of listeners. */
+@NullMarked
+package io.carillon.config.listener;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package io.carillon.config.node;
+
+import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The gRPC admin API.
+ *
+ * @param tokens the file of the tokens that operators have; empty for none
+ * @param tls empty for plain connections
+ */
+public record AdminConfig(
+        boolean enabled, BindAddress bind, Optional<Path> tokens, Optional<AdminTlsConfig> tls) {
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<Boolean> ENABLED =
+            KEYS.of("admin.enabled", Types.BOOLEAN, "true", "Serve the admin API, over gRPC");
+
+    static final Key<BindAddress> BIND =
+            KEYS.of(
+                    "admin.bind",
+                    Types.BIND,
+                    "127.0.0.1:9883",
+                    "HOST:PORT of the admin API; port 0 for a free one");
+
+    static final Key<Path> TOKENS =
+            KEYS.optional(
+                    "admin.tokens",
+                    Types.PATH,
+                    "admin-tokens",
+                    "File of who may call: lines of NAME, read, operate or admin, and SHA-256 of"
+                            + " the token");
+
+    static final Key<Boolean> ALLOW_PLAINTEXT =
+            KEYS.of(
+                    "admin.allowPlaintext",
+                    Types.BOOLEAN,
+                    "false",
+                    "Let other hosts call without TLS; for where something else encrypts");
+
+    public static AdminConfig from(Values values, Problems problems) {
+        AdminConfig config =
+                new AdminConfig(
+                        values.get(ENABLED),
+                        values.get(BIND),
+                        values.find(TOKENS),
+                        AdminTlsConfig.from(values));
+        if (config.enabled) {
+            AdminTlsConfig.check(values, problems);
+            values.file(TOKENS, problems);
+            config.check(values, problems);
+        }
+        return config;
+    }
+
+    /** Nothing is open to other hosts by accident. */
+    private void check(Values values, Problems problems) {
+        if (bind.isLoopback()) {
+            return;
+        }
+        String open = "admin.bind " + bind + " lets other hosts call, ";
+        if (tls.isEmpty() && !values.get(ALLOW_PLAINTEXT)) {
+            problems.add(
+                    values.origin(BIND.path()),
+                    open
+                            + "and without TLS whoever reads the network gets their tokens: set"
+                            + " admin.tls.certificate and admin.tls.privateKey, or bind 127.0.0.1,"
+                            + " or set admin.allowPlaintext where something else encrypts");
+        }
+        if (tokens.isEmpty() && tls.flatMap(AdminTlsConfig::clientCa).isEmpty()) {
+            problems.add(
+                    values.origin(BIND.path()),
+                    open
+                            + "and none of them could log in: set admin.tokens, or"
+                            + " admin.tls.clientCa and admin.tls.clients, or bind 127.0.0.1");
+        }
+    }
+}

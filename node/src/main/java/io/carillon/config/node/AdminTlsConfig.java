@@ -1,0 +1,109 @@
+package io.carillon.config.node;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+import io.carillon.pem.KeyPassword;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * TLS of the admin API; all files are PEM.
+ *
+ * @param clientCa the authorities that sign callers' certificates; empty if they have none
+ * @param clients the roles of such certificates by the common name of their subject
+ */
+public record AdminTlsConfig(
+        Path certificate,
+        Path privateKey,
+        KeyPassword privateKeyPassword,
+        Optional<Path> clientCa,
+        Map<String, String> clients) {
+    private static final String PREFIX = "admin.tls.";
+
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<Path> CERTIFICATE =
+            KEYS.optional(
+                    PREFIX + "certificate",
+                    Types.PATH,
+                    "server.pem",
+                    "PEM file of the admin API's certificate and its chain");
+
+    static final Key<Path> PRIVATE_KEY =
+            KEYS.optional(
+                    PREFIX + "privateKey",
+                    Types.PATH,
+                    "server.key",
+                    "PEM file of the certificate's private key");
+
+    static final Key<String> PRIVATE_KEY_PASSWORD = KEYS.privateKeyPassword(PREFIX);
+
+    static final Key<Path> CLIENT_CA =
+            KEYS.optional(
+                    PREFIX + "clientCa",
+                    Types.PATH,
+                    "clients-ca.pem",
+                    "PEM file of the authorities that sign callers' certificates");
+
+    static final Key<List<String>> CLIENTS =
+            KEYS.optional(
+                    PREFIX + "clients",
+                    Types.list(
+                            Types.text(
+                                    Pattern.compile("[^=,]+=(read|operate|admin)"),
+                                    "NAME=ROLE, with the role read, operate or admin")),
+                    "grafana=read, ops=admin",
+                    "Roles of callers' certificates by the common name of their subject");
+
+    public AdminTlsConfig {
+        clients = Map.copyOf(clients);
+    }
+
+    /** Empty unless there are a certificate and its key. */
+    static Optional<AdminTlsConfig> from(Values values) {
+        if (!values.isGiven(CERTIFICATE.path()) || !values.isGiven(PRIVATE_KEY.path())) {
+            return Optional.empty();
+        }
+        Map<String, String> clients =
+                values.find(CLIENTS).orElse(List.of()).stream()
+                        .map(each -> each.split("=", 2))
+                        .collect(
+                                Collectors.toMap(
+                                        pair -> pair[0], pair -> pair[1], (_, last) -> last));
+        return Optional.of(
+                new AdminTlsConfig(
+                        values.get(CERTIFICATE),
+                        values.get(PRIVATE_KEY),
+                        new KeyPassword(
+                                values.find(PRIVATE_KEY_PASSWORD), PRIVATE_KEY_PASSWORD.path()),
+                        values.find(CLIENT_CA),
+                        clients));
+    }
+
+    static void check(Values values, Problems problems) {
+        for (Key<Path> key : List.of(CERTIFICATE, PRIVATE_KEY, CLIENT_CA)) {
+            values.file(key, problems);
+        }
+        need(CERTIFICATE, PRIVATE_KEY, values, problems);
+        need(PRIVATE_KEY, CERTIFICATE, values, problems);
+        need(PRIVATE_KEY_PASSWORD, PRIVATE_KEY, values, problems);
+        need(CLIENT_CA, CERTIFICATE, values, problems);
+        need(CLIENT_CA, CLIENTS, values, problems);
+        need(CLIENTS, CLIENT_CA, values, problems);
+    }
+
+    private static void need(Key<?> given, Key<?> missing, Values values, Problems problems) {
+        if (values.isGiven(given.path()) && !values.isGiven(missing.path())) {
+            problems.add(
+                    values.origin(given.path()),
+                    given.path() + " needs " + missing.path() + ": " + missing.comment());
+        }
+    }
+}

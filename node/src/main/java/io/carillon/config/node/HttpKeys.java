@@ -1,0 +1,23 @@
+package io.carillon.config.node;
+
+import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Types;
+
+/** The keys {@code http.*}: the endpoint of metrics and health. */
+public final class HttpKeys {
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    public static final Key<Boolean> ENABLED =
+            KEYS.of("http.enabled", Types.BOOLEAN, "true", "Serve metrics and health over HTTP");
+
+    public static final Key<BindAddress> BIND =
+            KEYS.of(
+                    "http.bind",
+                    Types.BIND,
+                    "127.0.0.1:9464",
+                    "Address of /metrics, /health/live and /health/ready; it has no log-in");
+
+    private HttpKeys() {}
+}

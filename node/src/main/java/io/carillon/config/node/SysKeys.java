@@ -1,0 +1,19 @@
+package io.carillon.config.node;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Units;
+
+/** The keys {@code sys.*}: the topics under {@code $SYS}. */
+public final class SysKeys {
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    public static final Key<Long> INTERVAL =
+            KEYS.of(
+                    "sys.interval",
+                    Units.orWord("off", 0, Units.millis("1s", "1d")),
+                    "10s",
+                    "Time between updates of the topics under $SYS; off for none");
+
+    private SysKeys() {}
+}

@@ -1,0 +1,56 @@
+package io.carillon.config.schema;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Several texts in one, with commas between them. A comma of their own has a backslash before it,
+ * and a backslash doubles where a comma follows; all others are as they are.
+ */
+public final class Items {
+    private Items() {}
+
+    public static String join(String separator, List<String> items) {
+        StringBuilder joined = new StringBuilder();
+        for (Iterator<String> rest = items.iterator(); rest.hasNext(); ) {
+            String item = rest.next();
+            int backslashes = 0;
+            for (int i = 0; i < item.length(); i++) {
+                char c = item.charAt(i);
+                if (c == ',') {
+                    joined.repeat('\\', backslashes + 1);
+                }
+                backslashes = c == '\\' ? backslashes + 1 : 0;
+                joined.append(c);
+            }
+            if (rest.hasNext()) {
+                joined.repeat('\\', backslashes).append(separator);
+            }
+        }
+        return joined.toString();
+    }
+
+    public static List<String> split(String text) {
+        List<String> items = new ArrayList<>();
+        StringBuilder item = new StringBuilder();
+        int backslashes = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == ',') {
+                // Half of them, rounded up, are there for the comma.
+                item.setLength(item.length() - (backslashes + 1) / 2);
+                if (backslashes % 2 == 0) {
+                    items.add(item.toString());
+                    item.setLength(0);
+                    backslashes = 0;
+                    continue;
+                }
+            }
+            backslashes = c == '\\' ? backslashes + 1 : 0;
+            item.append(c);
+        }
+        items.add(item.toString());
+        return items;
+    }
+}

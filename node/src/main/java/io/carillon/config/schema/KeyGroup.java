@@ -1,0 +1,54 @@
+package io.carillon.config.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The keys that one class declares, in their order. A key is declared by one call: reading it from
+ * file, environment and {@code --set}, its check, the reference file and {@code --print-config}
+ * follow from that.
+ */
+public final class KeyGroup {
+    private final List<Key<?>> keys = new ArrayList<>();
+
+    /** Declares a key with a default. */
+    public <T> Key<T> of(String path, ValueType<T> type, String standard, String comment) {
+        return add(new Key<>(path, type, standard, standard, Key.Kind.PLAIN, comment));
+    }
+
+    /** Declares a key with a default that all nodes of a cluster should have alike. */
+    public <T> Key<T> clusterWide(String path, ValueType<T> type, String standard, String comment) {
+        return add(new Key<>(path, type, standard, standard, Key.Kind.CLUSTER_WIDE, comment));
+    }
+
+    /** Declares a key that is absent unless it is given. */
+    public <T> Key<T> optional(String path, ValueType<T> type, String example, String comment) {
+        return add(new Key<>(path, type, null, example, Key.Kind.PLAIN, comment));
+    }
+
+    /** Declares the password of a private key, whose value is never shown. */
+    public Key<String> privateKeyPassword(String prefix) {
+        return add(
+                new Key<>(
+                        prefix + "privateKeyPassword",
+                        Types.text(Pattern.compile(".+"), "a password of at least one character"),
+                        null,
+                        "secret",
+                        Key.Kind.SECRET,
+                        "Password of the private key, if it is encrypted"));
+    }
+
+    public <T> Key<T> add(Key<T> key) {
+        keys.add(key);
+        return key;
+    }
+
+    public List<Key<?>> all() {
+        return List.copyOf(keys);
+    }
+
+    public boolean contains(Key<?> key) {
+        return keys.contains(key);
+    }
+}

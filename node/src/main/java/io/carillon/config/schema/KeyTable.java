@@ -1,0 +1,136 @@
+package io.carillon.config.schema;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** All keys of the configuration: finds the key of a path, and the nearest one for a wrong path. */
+public final class KeyTable {
+    /** What a user may call a listener. */
+    public static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
+
+    /** What others call an address to listen at, or half of it. */
+    public static final Set<String> PARTS_OF_BIND =
+            Set.of("port", "host", "address", "ip", "interface", "listen");
+
+    private final List<Section> sections;
+    private final Map<String, Key<?>> byPath = new HashMap<>();
+    private final Map<String, List<Key<?>>> namedBySection = new HashMap<>();
+
+    public KeyTable(List<Section> sections) {
+        this.sections = List.copyOf(sections);
+        for (Section section : sections) {
+            for (Key<?> key : section.keys()) {
+                if (byPath.put(key.path(), key) != null) {
+                    throw new IllegalArgumentException("two keys have the path " + key.path());
+                }
+                if (key.isNamed()) {
+                    namedBySection
+                            .computeIfAbsent(section.name(), any -> new ArrayList<>())
+                            .add(key);
+                }
+            }
+        }
+    }
+
+    public List<Section> sections() {
+        return sections;
+    }
+
+    public List<Key<?>> all() {
+        return sections.stream().<Key<?>>flatMap(section -> section.keys().stream()).toList();
+    }
+
+    /** The keys of a section whose paths hold a name that the user chooses. */
+    List<Key<?>> named(String section) {
+        return namedBySection.getOrDefault(section, List.of());
+    }
+
+    /** The key of a path as a user writes it, its name included. */
+    public Optional<Key<?>> find(String path) {
+        if (path.indexOf('*') >= 0) {
+            return Optional.empty();
+        }
+        Key<?> key = byPath.get(path);
+        return Optional.ofNullable(key != null ? key : byPath.get(generic(path)));
+    }
+
+    /** True if the path is not a key but the start of one, such as {@code mqtt.queue}. */
+    public boolean isPart(String path) {
+        String[] segments = path.split("\\.", 3);
+        if (segments.length == 2 && !named(segments[0]).isEmpty()) {
+            return NAME.matcher(segments[1]).matches();
+        }
+        String generic = generic(path);
+        return byPath.keySet().stream()
+                .anyMatch(
+                        known ->
+                                known.startsWith(path + ".")
+                                        || (generic != null && known.startsWith(generic + ".")));
+    }
+
+    /** What to say of a path that is no key: why not, and which key is probably meant. */
+    public String explainUnknown(String path) {
+        String unknown = "unknown key " + Types.quote(path);
+        String[] segments = path.split("\\.", 3);
+        if (segments.length == 3 && !isSection(segments[0])) {
+            Optional<String> section = Nearest.of(segments[0], namedBySection.keySet());
+            if (section.isPresent()) {
+                String mended = section.get() + path.substring(segments[0].length());
+                return unknown + ": " + suggestion(mended, section.get(), segments[1]);
+            }
+        }
+        if (segments.length == 3 && namedBySection.containsKey(segments[0])) {
+            if (!NAME.matcher(segments[1]).matches()) {
+                return unknown
+                        + ": a name under "
+                        + segments[0]
+                        + " has lower-case letters, digits and dashes, at most 32, and starts with"
+                        + " a letter";
+            }
+            return unknown + ": " + suggestion(path, segments[0], segments[1]);
+        }
+        return unknown + ": " + suggestion(path, segments[0], "NAME");
+    }
+
+    private boolean isSection(String name) {
+        return sections.stream().anyMatch(section -> section.name().equals(name));
+    }
+
+    private String suggestion(String path, String section, String name) {
+        int last = path.lastIndexOf('.') + 1;
+        String bind = path.substring(0, last) + "bind";
+        if (PARTS_OF_BIND.contains(path.substring(last)) && find(bind).isPresent()) {
+            return "did you mean " + bind + ", which is HOST:PORT?";
+        }
+        List<String> known = new ArrayList<>();
+        for (Key<?> key : byPath.values()) {
+            known.add(key.path(name));
+        }
+        Optional<String> nearest = Nearest.of(path, known);
+        if (nearest.isPresent()) {
+            return "did you mean " + nearest.get() + "?";
+        }
+        List<String> inSection = new ArrayList<>();
+        for (Section each : sections) {
+            if (each.name().equals(section)) {
+                each.keys().forEach(key -> inSection.add(key.path(name)));
+            }
+        }
+        return inSection.isEmpty()
+                ? "see conf/carillon.yaml for all keys"
+                : "this version knows " + String.join(", ", inSection);
+    }
+
+    private @Nullable String generic(String path) {
+        String[] segments = path.split("\\.", 3);
+        return segments.length == 3 && NAME.matcher(segments[1]).matches()
+                ? segments[0] + ".*." + segments[2]
+                : null;
+    }
+}

@@ -1,0 +1,37 @@
+package io.carillon.config.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects what is wrong with a configuration, so that all of it is named at once. */
+public final class Problems {
+    private static final int SHOWN_MAX = 100;
+
+    private final List<String> found = new ArrayList<>();
+    private int more;
+
+    public void add(Origin origin, String cause) {
+        add(origin + ": " + cause);
+    }
+
+    public void add(String cause) {
+        if (found.size() < SHOWN_MAX) {
+            found.add(cause);
+        } else {
+            more++;
+        }
+    }
+
+    public boolean isEmpty() {
+        return found.isEmpty();
+    }
+
+    /** One sentence each. */
+    public List<String> all() {
+        List<String> shown = new ArrayList<>(found);
+        if (more > 0) {
+            shown.add("and " + more + " more");
+        }
+        return shown;
+    }
+}

@@ -1,0 +1,47 @@
+package io.carillon.config.schema;
+
+import static io.carillon.config.schema.Types.quote;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+
+/** The URL of a service that decides on clients: nobody on the way may read or change answers. */
+public final class ServiceUrl implements ValueType<URI> {
+    public static final ServiceUrl TYPE = new ServiceUrl();
+
+    private ServiceUrl() {}
+
+    @Override
+    public URI parse(String text) throws InvalidValue {
+        try {
+            URI url = new URI(text);
+            if (url.getHost() != null && url.getUserInfo() == null && url.getFragment() == null) {
+                if ("https".equals(url.getScheme())) {
+                    return url;
+                }
+                if ("http".equals(url.getScheme())
+                        && new BindAddress(url.getHost().replaceAll("[\\[\\]]", ""), 0)
+                                .isLoopback()) {
+                    return url;
+                }
+            }
+        } catch (URISyntaxException e) {
+            // The message below says more.
+        }
+        throw new InvalidValue(
+                quote(text)
+                        + " is not a URL that starts with https://, or with http:// for this host"
+                        + " only, such as https://login.example.org/keys");
+    }
+
+    @Override
+    public String format(URI value) {
+        return value.toString();
+    }
+
+    @Override
+    public List<String> takes() {
+        return List.of("https://HOST...", "http://HOST... of this host");
+    }
+}

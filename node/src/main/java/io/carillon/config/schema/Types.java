@@ -1,0 +1,287 @@
+package io.carillon.config.schema;
+
+import io.carillon.address.Network;
+import io.carillon.api.text.HomePath;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The kinds of value that keys take, apart from those with units. */
+public final class Types {
+    private Types() {}
+
+    public static final ValueType<Boolean> BOOLEAN =
+            new ValueType<>() {
+                @Override
+                public Boolean parse(String text) throws InvalidValue {
+                    return switch (word(text)) {
+                        case "true" -> true;
+                        case "false" -> false;
+                        default -> throw new InvalidValue(quote(text) + " is not true or false");
+                    };
+                }
+
+                @Override
+                public String format(Boolean value) {
+                    return value.toString();
+                }
+
+                @Override
+                public List<String> takes() {
+                    return List.of(format(true), format(false));
+                }
+            };
+
+    /**
+     * A file or folder; a relative one starts at the folder in which the node was started, and
+     * {@code ~/} is the home of who started it.
+     */
+    public static final ValueType<Path> PATH =
+            new ValueType<>() {
+                @Override
+                public Path parse(String text) throws InvalidValue {
+                    if (text.isEmpty()) {
+                        throw new InvalidValue("a path needs at least one character");
+                    }
+                    try {
+                        return Path.of(HomePath.expand(text));
+                    } catch (InvalidPathException e) {
+                        throw new InvalidValue(quote(text) + " is not a path: " + e.getReason());
+                    }
+                }
+
+                @Override
+                public String format(Path value) {
+                    return value.toString();
+                }
+
+                @Override
+                public List<String> takes() {
+                    return List.of("a path");
+                }
+            };
+
+    /** A listen address, HOST:PORT. */
+    public static final ValueType<BindAddress> BIND =
+            new ValueType<>() {
+                @Override
+                public BindAddress parse(String text) throws InvalidValue {
+                    return BindAddress.parse(text);
+                }
+
+                @Override
+                public String format(BindAddress value) {
+                    return value.toString();
+                }
+
+                @Override
+                public List<String> takes() {
+                    return List.of("HOST:PORT");
+                }
+            };
+
+    /** An address that others connect to: one of one host, HOST:PORT, with a port. */
+    public static final ValueType<BindAddress> REACHABLE =
+            new ValueType<>() {
+                @Override
+                public BindAddress parse(String text) throws InvalidValue {
+                    BindAddress address = BindAddress.parse(text);
+                    if (address.port() == 0 || address.isWildcard()) {
+                        throw new InvalidValue(
+                                quote(text)
+                                        + " is not an address to connect to: it needs one host and"
+                                        + " a port from 1 to 65535");
+                    }
+                    return address;
+                }
+
+                @Override
+                public String format(BindAddress value) {
+                    return value.toString();
+                }
+
+                @Override
+                public List<String> takes() {
+                    return List.of("HOST:PORT of one host, with a port");
+                }
+            };
+
+    /** An address or a network, such as 10.0.0.0/8. */
+    public static final ValueType<Network> NETWORK =
+            new ValueType<>() {
+                @Override
+                public Network parse(String text) throws InvalidValue {
+                    try {
+                        return Network.parse(text);
+                    } catch (IllegalArgumentException _) {
+                        throw new InvalidValue(
+                                quote(text)
+                                        + " is neither an address nor a network such as 10.0.0.0/8");
+                    }
+                }
+
+                @Override
+                public String format(Network value) {
+                    return value.toString();
+                }
+
+                @Override
+                public List<String> takes() {
+                    return List.of("an address", "a network");
+                }
+            };
+
+    /** Text of that form; {@code form} says it in words. */
+    public static ValueType<String> text(Pattern pattern, String form) {
+        return new ValueType<>() {
+            @Override
+            public String parse(String text) throws InvalidValue {
+                if (!pattern.matcher(text).matches()) {
+                    throw new InvalidValue(quote(text) + " is not " + form);
+                }
+                return text;
+            }
+
+            @Override
+            public String format(String value) {
+                return value;
+            }
+
+            @Override
+            public List<String> takes() {
+                return List.of("text like " + pattern);
+            }
+        };
+    }
+
+    /** A whole number from {@code min} to {@code max}; underscores may group its digits. */
+    public static ValueType<Integer> integer(int min, int max) {
+        return new ValueType<>() {
+            @Override
+            public Integer parse(String text) throws InvalidValue {
+                return (int) Units.number(text, min, max);
+            }
+
+            @Override
+            public String format(Integer value) {
+                return value.toString();
+            }
+
+            @Override
+            public List<String> takes() {
+                return List.of("%d to %d".formatted(min, max));
+            }
+        };
+    }
+
+    /** One of a few whole numbers. */
+    public static ValueType<Integer> oneOf(Integer... numbers) {
+        return new ValueType<>() {
+            @Override
+            public Integer parse(String text) throws InvalidValue {
+                for (Integer number : numbers) {
+                    if (format(number).equals(text)) {
+                        return number;
+                    }
+                }
+                throw new InvalidValue(
+                        quote(text) + " is not one of " + String.join(", ", takes()));
+            }
+
+            @Override
+            public String format(Integer value) {
+                return value.toString();
+            }
+
+            @Override
+            public List<String> takes() {
+                return Arrays.stream(numbers).map(this::format).toList();
+            }
+        };
+    }
+
+    /** One of the constants, written in lower case with dashes. */
+    public static <E extends Enum<E>> ValueType<E> choice(Class<E> type) {
+        return new ValueType<>() {
+            @Override
+            public E parse(String text) throws InvalidValue {
+                for (E constant : type.getEnumConstants()) {
+                    if (format(constant).equals(word(text))) {
+                        return constant;
+                    }
+                }
+                throw new InvalidValue(
+                        quote(text) + " is not one of " + String.join(", ", takes()));
+            }
+
+            @Override
+            public String format(E value) {
+                return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            }
+
+            @Override
+            public List<String> takes() {
+                return Arrays.stream(type.getEnumConstants()).map(this::format).toList();
+            }
+        };
+    }
+
+    /** Booleans as YAML has them, and programs in Python write them; any other text as it is. */
+    private static String word(String text) {
+        return switch (text) {
+            case "True", "TRUE" -> "true";
+            case "False", "FALSE" -> "false";
+            default -> text;
+        };
+    }
+
+    /** Values of one kind: a YAML list, or one text with commas between them, see {@link Items}. */
+    public static <T> ValueType<List<T>> list(ValueType<T> element) {
+        return new ValueType<>() {
+            @Override
+            public List<T> parse(String text) throws InvalidValue {
+                List<T> values = new ArrayList<>();
+                for (String item : Items.split(text)) {
+                    values.addAll(item(item.strip()));
+                }
+                return List.copyOf(values);
+            }
+
+            private List<T> item(String text) throws InvalidValue {
+                try {
+                    return List.of(element.parse(text));
+                } catch (InvalidValue e) {
+                    if (text.indexOf(',') < 0 || element.mayHoldComma()) {
+                        throw e;
+                    }
+                }
+                // Such as 'a:1883,b:1883', which can only mean two.
+                List<T> values = new ArrayList<>();
+                for (String part : text.split(",", -1)) {
+                    values.add(element.parse(part.strip()));
+                }
+                return values;
+            }
+
+            @Override
+            public String format(List<T> value) {
+                return Items.join(", ", value.stream().map(element::format).toList());
+            }
+
+            @Override
+            public List<String> takes() {
+                return element.takes().stream().map(each -> each + ", or several").toList();
+            }
+        };
+    }
+
+    /** The text in quotes, cut if it is long, without control characters: safe to print. */
+    public static String quote(String text) {
+        String shown = text.length() > 80 ? text.substring(0, 80) + "…" : text;
+        return "'" + shown.replaceAll("\\p{Cc}", "?") + "'";
+    }
+}

@@ -1,0 +1,312 @@
+package io.carillon.net.connect;
+
+import io.carillon.auth.AuthResult;
+import io.carillon.auth.AuthResult.Accepted;
+import io.carillon.auth.AuthResult.Challenge;
+import io.carillon.auth.AuthResult.Refused;
+import io.carillon.auth.EnhancedAuthenticator.Exchange;
+import io.carillon.auth.Identity;
+import io.carillon.auth.Login;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Auth;
+import io.carillon.mqtt.packet.Connack;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ClientLimits;
+import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.net.connection.NegotiatedOptions;
+import io.carillon.net.connection.Stage;
+import io.carillon.net.listen.channel.ContinuedChannel;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.ReadGate;
+import io.carillon.net.loop.Timeouts;
+import io.carillon.net.publish.PublishPermission;
+import io.carillon.session.ProtocolViolation;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a client in: CONNECT, authentication, attachment, CONNACK. Reading pauses while we are the
+ * ones to act; so what the client sends in advance waits, and is never handled if the client is
+ * refused [MQTT-3.1.4-6] [MQTT3-3.1.4-5].
+ */
+@OnEventLoop
+public final class ConnectFlow extends Timeouts.Entry implements Stage {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
+
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final OpenConnections open;
+    private @Nullable NegotiatedOptions negotiated;
+    private @Nullable Exchange exchange;
+    private @Nullable Accepted accepted;
+    private boolean counted;
+
+    public ConnectFlow(ClientConnection connection, Broker broker, OpenConnections open) {
+        this.connection = connection;
+        this.broker = broker;
+        this.open = open;
+        connection
+                .deliveryLoop()
+                .timeouts()
+                .set(this, TimeUnit.MILLISECONDS.toNanos(broker.limits().connectTimeoutMillis()));
+    }
+
+    @Override
+    public void packet(Packet packet) {
+        switch (packet) {
+            case Connect first when negotiated == null -> connect(first);
+            case Auth auth -> auth(auth);
+            case Disconnect _ -> connection.closeSilently("the client gave up");
+            // [MQTT-3.1.0-1] [MQTT-3.1.0-2] [MQTT-3.1.2-30]
+            default ->
+                    throw new ProtocolViolation(
+                            ReasonCode.PROTOCOL_ERROR, packet.name() + " before CONNACK");
+        }
+    }
+
+    private void connect(Connect packet) {
+        ClientLimits limits = broker.limits();
+        NegotiatedOptions agreed = NegotiatedOptions.of(packet, limits);
+        negotiated = agreed;
+        connection.out().version(packet.version());
+        connection
+                .out()
+                .peer(
+                        packet.properties().maximumPacketSize(),
+                        packet.properties().requestProblemInformation(),
+                        // [MQTT-3.1.2-26] [MQTT-3.1.2-27]
+                        Math.min(
+                                packet.properties().topicAliasMaximum(),
+                                limits.topicAliasesSentMax()));
+        ConnectChecks.check(packet, limits, connection.listener());
+        if (broker.deliveryLoops().refusesClients()
+                && !ContinuedChannel.isMarked(connection.channel())) {
+            throw new ProtocolViolation(ReasonCode.SERVER_BUSY, "this node is overloaded");
+        }
+        Login login = connection.login(agreed.clientId(), packet.userName(), packet.password());
+        connection.gate().shutBriefly(ReadGate.Reason.CONNECTING);
+        String method = agreed.method();
+        if (method == null) {
+            broker.access().authenticate(login, verdict -> judgedLater(agreed, verdict));
+            return;
+        }
+        Exchange begun = broker.access().begin(method, login);
+        exchange = begun;
+        begun.step(packet.properties().authenticationData(), result -> judgedLater(agreed, result));
+    }
+
+    /** The client's answer to a challenge [MQTT-4.12.0-3]. */
+    private void auth(Auth packet) {
+        NegotiatedOptions agreed = negotiated;
+        if (agreed == null
+                || exchange == null
+                || packet.reason() != ReasonCode.CONTINUE_AUTHENTICATION
+                || !Objects.equals(packet.method(), agreed.method())) {
+            throw new ProtocolViolation(ReasonCode.PROTOCOL_ERROR, "an AUTH that nobody asked for");
+        }
+        connection.gate().shutBriefly(ReadGate.Reason.CONNECTING);
+        exchange.step(packet.data(), result -> judgedLater(agreed, result));
+    }
+
+    private void judgedLater(NegotiatedOptions agreed, AuthResult result) {
+        connection.run(() -> judged(agreed, result));
+    }
+
+    private void judged(NegotiatedOptions agreed, AuthResult result) {
+        if (connection.isClosed()) {
+            return;
+        }
+        switch (result) {
+            case Accepted yes -> attach(agreed, yes);
+            case Challenge(byte[] data) -> {
+                // [MQTT-4.12.0-2] [MQTT-4.12.0-5]
+                connection.write(
+                        new Auth(
+                                ReasonCode.CONTINUE_AUTHENTICATION,
+                                agreed.method(),
+                                data,
+                                null,
+                                UserProperties.NONE));
+                connection.gate().open(ReadGate.Reason.CONNECTING);
+            }
+            // [MQTT-3.1.4-2] [MQTT-4.12.0-4]
+            case Refused(ReasonCode reason, String cause) -> connection.close(reason, cause);
+        }
+    }
+
+    private void attach(NegotiatedOptions agreed, Accepted verdict) {
+        accepted = verdict;
+        Connect asked = agreed.connect();
+        Identity identity = verdict.identity();
+        Will will = asked.will();
+        if (will != null
+                && !PublishPermission.toPublish(
+                        broker.access(),
+                        identity,
+                        will.message().topic(),
+                        will.qos(),
+                        will.retain())) {
+            connection.close(
+                    ReasonCode.NOT_AUTHORIZED,
+                    "the will may not be published to " + will.message().topic());
+            return;
+        }
+        String user = identity.userName();
+        UserQuota users = open.users();
+        counted =
+                users.enters(
+                        user,
+                        ContinuedChannel.isMarked(connection.channel())
+                                || open.replaces(agreed.clientId(), user));
+        if (!counted) {
+            connection.close(
+                    ReasonCode.QUOTA_EXCEEDED,
+                    "the user has as many connections as it may (mqtt.maxConnectionsPerUser)");
+            return;
+        }
+        broker.sessions()
+                .attach(
+                        new AttachRequest(
+                                agreed.clientId(),
+                                Client.principal(identity),
+                                asked.cleanStart(),
+                                agreed.sessionExpirySeconds(),
+                                asked.properties().receiveMaximum(),
+                                will,
+                                new LocalClientChannel(
+                                        connection, broker.limits().outboundBytesMax())));
+    }
+
+    /** The shard says that the client is in. */
+    @Override
+    public void attached(Attached attached) {
+        NegotiatedOptions agreed = Objects.requireNonNull(negotiated);
+        Accepted verdict = Objects.requireNonNull(accepted);
+        if (connection.isClosed()) {
+            // The client never heard of it: its will is not published.
+            broker.sessions()
+                    .execute(agreed.clientId(), attached.attachment(), new Detach(true, -1));
+            return;
+        }
+        connection.deliveryLoop().timeouts().clear(this);
+        Client client =
+                new Client(
+                        agreed.clientId(),
+                        agreed.connect().version(),
+                        verdict.identity(),
+                        attached.attachment(),
+                        agreed.connect().properties().sessionExpirySeconds(),
+                        agreed.method());
+        connection.decoder().accepted(client.version(), broker.limits().topicAliasMaximum());
+        // Before any other packet [MQTT-3.2.0-1] [MQTT3-3.2.0-1], and once [MQTT-3.2.0-2].
+        connection.write(
+                agreed.accepted(
+                        // [MQTT-3.2.2-2] [MQTT-3.2.2-3] [MQTT3-3.2.2-1] [MQTT3-3.2.2-2]
+                        // [MQTT3-3.2.2-3]
+                        attached.sessionPresent(),
+                        broker.limits(),
+                        broker.decoderLimits(),
+                        verdict.data()));
+        connection.count(NetCount.CONNECTS_ACCEPTED);
+        ConnectedStage stage =
+                new ConnectedStage(connection, broker, open, client, agreed, attached);
+        connection.stage(stage);
+        open.add(client.id(), stage);
+        connection.gate().open(ReadGate.Reason.CONNECTING);
+        // From now on whoever bans it, or changes its password, finds it here.
+        Refused meanwhile = broker.access().whyExpelled(client.identity());
+        if (meanwhile != null) {
+            connection.expel(meanwhile.reason(), meanwhile.cause());
+        }
+    }
+
+    /** Accounts that are renamed, or new, are meant to have what the device had. */
+    @Override
+    public void refused(ReasonCode reason) {
+        Identity identity = accepted == null ? null : accepted.identity();
+        String userName = identity == null ? null : identity.userName();
+        if (reason == ReasonCode.NOT_AUTHORIZED && userName != null && LOG.isInfoEnabled()) {
+            LOG.info(
+                    "if {} is right there, give it the session: {}",
+                    userName,
+                    GiveCommand.of(clientName(), userName));
+        }
+    }
+
+    @Override
+    protected void timedOut() {
+        connection.count(NetCount.CONNECT_TIMEOUTS);
+        if (negotiated == null) {
+            LOG.info(
+                    "{} is disconnected: no CONNECT came within mqtt.connectTimeout",
+                    connection.address());
+            connection.closeSilently("no CONNECT came in time");
+        } else {
+            connection.close(
+                    ReasonCode.UNSPECIFIED_ERROR, "the client could not be let in in time");
+        }
+    }
+
+    @Override
+    public void turnEnded() {}
+
+    @Override
+    public void writable() {}
+
+    /**
+     * A CONNACK with that reason [MQTT-3.2.2-7] [MQTT3-3.2.2-5], never a DISCONNECT
+     * [MQTT-3.14.0-1]; before a CONNECT nothing.
+     */
+    @Override
+    public Packet closingPacket(ReasonCode reason, String cause) {
+        connection.count(NetCount.CONNECTS_REFUSED);
+        ReasonCode told = inConnack(reason);
+        return Connack.refused(told, ReasonStrings.reasonString(told, cause));
+    }
+
+    /** Some reasons are for who has been let in [MQTT-3.2.2-8]. */
+    private static ReasonCode inConnack(ReasonCode reason) {
+        return switch (reason) {
+            // Before it heard that it was in.
+            case SESSION_TAKEN_OVER, ADMINISTRATIVE_ACTION -> ReasonCode.UNSPECIFIED_ERROR;
+            case SERVER_SHUTTING_DOWN -> ReasonCode.SERVER_UNAVAILABLE;
+            default -> reason;
+        };
+    }
+
+    @Override
+    public void ended() {
+        connection.deliveryLoop().timeouts().clear(this);
+        if (counted && accepted != null) {
+            open.users().leaves(accepted.identity().userName());
+        }
+    }
+
+    @Override
+    public DisconnectHistory.@Nullable Ending ending(
+            ReasonCode reason, String cause, long nowMillis) {
+        return negotiated == null
+                ? null
+                : new DisconnectHistory.Ending(
+                        negotiated.clientId(), false, reason, cause, nowMillis);
+    }
+
+    @Override
+    public String clientName() {
+        return negotiated == null ? "(unknown)" : negotiated.clientId();
+    }
+}

@@ -1,0 +1,375 @@
+package io.carillon.net.connect;
+
+import io.carillon.auth.AuthResult.Refused;
+import io.carillon.auth.Authorizer;
+import io.carillon.auth.Identity;
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Auth;
+import io.carillon.mqtt.packet.Connack;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Pingreq;
+import io.carillon.mqtt.packet.Pingresp;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Pubcomp;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Unsuback;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ConnectionDetails;
+import io.carillon.net.connection.ConnectionInfo;
+import io.carillon.net.connection.ConnectionState;
+import io.carillon.net.connection.DisconnectHistory;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.connection.NegotiatedOptions;
+import io.carillon.net.connection.Outbound;
+import io.carillon.net.connection.ReceiveQuota;
+import io.carillon.net.connection.Stage;
+import io.carillon.net.listen.channel.ClientCertificate;
+import io.carillon.net.listen.channel.ContinuedChannel;
+import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.publish.PublishFlow;
+import io.carillon.net.publish.PublishPermission;
+import io.carillon.net.subscribe.DurableLink;
+import io.carillon.net.subscribe.SessionLink;
+import io.carillon.net.subscribe.SubscribeFlow;
+import io.carillon.net.subscribe.TransientLink;
+import io.carillon.session.ProtocolViolation;
+import io.carillon.shard.api.Attached;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Serves a client that was let in, until the connection ends. */
+@OnEventLoop
+public final class ConnectedStage implements Stage {
+    private static final Pingresp PINGRESP = new Pingresp();
+    private static final String MISSED =
+            "the other nodes went on without this one: messages may be missing; subscribe again";
+
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final OpenConnections open;
+    private final Client client;
+    private final SessionLink session;
+    private final ReceiveQuota quota;
+    private final @Nullable KeepAlive keepAlive;
+    private final @Nullable ProofExpiry proofExpiry;
+    private @Nullable PublishFlow publish;
+    private @Nullable ReAuthentication reAuthentication;
+    private final long sessionExpirySecondsMax;
+    private final boolean tellsReasons;
+    private final int receiveMaximum;
+    private final long sinceMillis;
+    private boolean heard;
+
+    /** Something came in this turn that loops and shards have to follow. */
+    private boolean demanding;
+
+    // What the client's DISCONNECT says.
+    private boolean dropWill;
+    private long sessionExpirySeconds = -1;
+
+    ConnectedStage(
+            ClientConnection connection,
+            Broker broker,
+            OpenConnections open,
+            Client client,
+            NegotiatedOptions negotiated,
+            Attached attached) {
+        this.connection = connection;
+        this.client = client;
+        this.quota =
+                new ReceiveQuota(
+                        broker.limits().receiveMaximum(), client.isV5(), connection.gate());
+        this.session =
+                attached.durable()
+                        ? new DurableLink(
+                                connection,
+                                broker,
+                                client,
+                                quota,
+                                attached.sessionPresent(),
+                                negotiated.connect().properties().receiveMaximum())
+                        : new TransientLink(connection, broker, client, negotiated, quota);
+        this.broker = broker;
+        this.open = open;
+        this.sessionExpirySecondsMax = broker.limits().sessionExpirySecondsMax();
+        this.tellsReasons = negotiated.connect().properties().requestProblemInformation();
+        this.receiveMaximum = negotiated.connect().properties().receiveMaximum();
+        this.sinceMillis = broker.clock().millis();
+        // A keep alive of 0 switches it off.
+        this.keepAlive =
+                negotiated.keepAliveSeconds() == 0
+                        ? null
+                        : new KeepAlive(
+                                connection.deliveryLoop(),
+                                connection.gate(),
+                                negotiated.keepAliveSeconds(),
+                                this::silent);
+        this.proofExpiry =
+                ProofExpiry.start(
+                        connection.deliveryLoop().timeouts(),
+                        broker.clock().instant(),
+                        this::proofExpired,
+                        client.identity().grant().expiry(),
+                        ClientCertificate.end(connection.channel()));
+    }
+
+    @Override
+    public void packet(Packet packet) {
+        heard = true;
+        switch (packet) {
+            case Publish message -> {
+                demanding = true;
+                publish().publish(message);
+            }
+            case Puback _, Pubrec _, Pubrel _, Pubcomp _ -> session.answer(packet);
+            case Subscribe request -> {
+                demanding = true;
+                boolean isDurable = session instanceof DurableLink;
+                session.fromClient(
+                        new SubscribeFlow(connection, broker, client, isDurable).check(request));
+            }
+            case Unsubscribe request -> {
+                demanding = true;
+                SubscribeFlow.check(request);
+                session.unsubscribe(request);
+            }
+            // [MQTT-3.12.4-1] [MQTT3-3.12.4-1]
+            case Pingreq _ -> connection.write(PINGRESP);
+            case Disconnect goodbye -> disconnect(goodbye);
+            case Auth auth -> reAuthentication().auth(auth);
+            // [MQTT-3.1.0-2] [MQTT3-3.1.0-2]
+            case Connect _, Connack _, Suback _, Unsuback _, Pingresp _ ->
+                    throw new ProtocolViolation(
+                            ReasonCode.PROTOCOL_ERROR, packet.name() + " on an open connection");
+        }
+    }
+
+    /**
+     * Most clients only listen, or only publish: what publishing needs is made by the first one.
+     */
+    private PublishFlow publish() {
+        PublishFlow current = publish;
+        if (current == null) {
+            current = new PublishFlow(connection, broker, client, session, quota);
+            publish = current;
+        }
+        return current;
+    }
+
+    private ReAuthentication reAuthentication() {
+        ReAuthentication current = reAuthentication;
+        if (current == null) {
+            current = new ReAuthentication(connection, broker, client);
+            reAuthentication = current;
+        }
+        return current;
+    }
+
+    private void disconnect(Disconnect packet) {
+        long expiry = packet.sessionExpirySeconds();
+        if (expiry > 0 && client.sessionExpirySeconds() == 0 && client.isV5()) {
+            // Source: MQTT 5.0, 3.14.2.2.2.
+            throw new ProtocolViolation(
+                    ReasonCode.PROTOCOL_ERROR,
+                    "DISCONNECT asks for a session expiry, CONNECT did not");
+        }
+        // [MQTT-3.14.4-3] [MQTT3-3.14.4-3] [MQTT-3.1.2-10] [MQTT3-3.1.2-10]
+        dropWill = packet.reason() == ReasonCode.SUCCESS;
+        sessionExpirySeconds = expiry < 0 ? -1 : Math.min(expiry, sessionExpirySecondsMax);
+        connection.closeSilently("the client disconnected: " + packet.reason());
+    }
+
+    @Override
+    public void fromSession(List<Packet> packets) {
+        if (session instanceof DurableLink durable) {
+            durable.fromSession(packets);
+        }
+    }
+
+    @Override
+    public void leaderChanged() {
+        if (session instanceof DurableLink durable) {
+            durable.leaderChanged();
+        }
+    }
+
+    @Override
+    public void turnEnded() {
+        if (heard && keepAlive != null) {
+            keepAlive.heard();
+        }
+        heard = false;
+        session.turnEnded();
+        if (demanding) {
+            demanding = false;
+            pauseIfCongested();
+        }
+    }
+
+    private void pauseIfCongested() {
+        if (congested()) {
+            connection.count(NetCount.PUBLISHERS_PAUSED);
+            connection.deliveryLoop().backPressure().pause(connection.gate(), this::congested);
+        }
+    }
+
+    private boolean congested() {
+        return broker.deliveryLoops().congested() || broker.sessions().congested();
+    }
+
+    private void silent() {
+        connection.count(NetCount.KEEP_ALIVE_TIMEOUTS);
+        connection.close(ReasonCode.KEEP_ALIVE_TIMEOUT, "nothing came within 1.5 keep alive times");
+    }
+
+    /**
+     * Not "not authorized", which says that asking again is of no use: with a new proof the client
+     * is welcome. Source: MQTT 5.0, 3.14.2.1, 0xA0.
+     */
+    private void proofExpired() {
+        connection.count(NetCount.PROOFS_EXPIRED);
+        connection.close(
+                ReasonCode.MAXIMUM_CONNECT_TIME, "what proved who the client is has expired");
+    }
+
+    @Override
+    public void writable() {
+        session.writable();
+    }
+
+    /** A DISCONNECT; before 5.0 there is none to send. */
+    @Override
+    public @Nullable Packet closingPacket(ReasonCode reason, String cause) {
+        return client.isV5()
+                ? new Disconnect(
+                        reason, tellsReasons ? ReasonStrings.reasonString(reason, cause) : null)
+                : null;
+    }
+
+    @Override
+    public void ended() {
+        connection.count(NetCount.CLIENTS_GONE);
+        open.remove(client.id(), this);
+        open.users().leaves(client.identity().userName());
+        if (keepAlive != null) {
+            keepAlive.stop();
+        }
+        if (proofExpiry != null) {
+            connection.deliveryLoop().timeouts().clear(proofExpiry);
+        }
+        if (publish != null) {
+            publish.ended();
+        }
+        session.ended(dropWill, sessionExpirySeconds);
+    }
+
+    @Override
+    public DisconnectHistory.Ending ending(ReasonCode reason, String cause, long nowMillis) {
+        return new DisconnectHistory.Ending(client.id(), true, reason, cause, nowMillis);
+    }
+
+    /** How it stands, and what that message would meet. */
+    public ConnectionState state(Publish like) {
+        Outbound out = connection.out();
+        return new ConnectionState(
+                client.identity(),
+                client.version(),
+                connection.address(),
+                out.packetBytesMax(),
+                out.fits(like),
+                PublishPermission.whyPublish(
+                        broker.access(),
+                        client.identity(),
+                        like.message().topic(),
+                        like.qos(),
+                        like.retain()),
+                broker.access()
+                        .whySubscribe(
+                                client.identity(),
+                                Authorizer.filterOf(like.message().topic()),
+                                QoS.AT_MOST_ONCE),
+                session.state(like.message()),
+                connection.decisions());
+    }
+
+    @Override
+    public String clientName() {
+        return client.id();
+    }
+
+    // For operators.
+
+    @AnyThread
+    public Identity identity() {
+        return client.identity();
+    }
+
+    /** False for a part of the broker itself, and for who goes on by another channel. */
+    @AnyThread
+    boolean isNewcomer() {
+        return connection.listener().transport() != ListenerInfo.Transport.IN_PROCESS
+                && !ContinuedChannel.isMarked(connection.channel());
+    }
+
+    @AnyThread
+    public EventLoopDelivery deliveryLoop() {
+        return connection.deliveryLoop();
+    }
+
+    /** Ends the connection soon if the client would not be let in any more. */
+    @AnyThread
+    public void review() {
+        Refused gone = broker.access().whyExpelled(client.identity());
+        if (gone != null) {
+            connection.run(() -> connection.expel(gone.reason(), gone.cause()));
+        }
+    }
+
+    /** Messages may not have come to this node. What is owed to a durable session still comes. */
+    @AnyThread
+    public void messagesMissed() {
+        if (session instanceof TransientLink here) {
+            connection.run(
+                    () -> {
+                        if (here.isOwedMessages()) {
+                            connection.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, MISSED);
+                        }
+                    });
+        }
+    }
+
+    /** Ends the connection soon; returns false if it has ended, or was told to already. */
+    @AnyThread
+    public boolean closeLater(ReasonCode reason, String cause) {
+        return connection.closeLater(reason, cause);
+    }
+
+    public ConnectionInfo describe(Predicate<Subscription> subscriptions) {
+        return new ConnectionInfo(
+                client.identity(),
+                connection.listener().certificates().of(connection.channel()),
+                client.version(),
+                ConnectionDetails.tls(connection.channel()),
+                sinceMillis,
+                keepAlive == null ? 0 : keepAlive.seconds(),
+                receiveMaximum,
+                ConnectionDetails.traffic(connection),
+                ConnectionDetails.paused(connection),
+                session instanceof TransientLink here ? here.describe(subscriptions) : null);
+    }
+}

@@ -1,0 +1,91 @@
+package io.carillon.net.connect;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.loop.NetCount;
+import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.ClientChannel;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
+
+/** Carries what a shard says to a connection over to its event loop, in order. */
+@AnyThread
+final class LocalClientChannel implements ClientChannel {
+    private static final int PACKET_BYTES = 64;
+    private static final AtomicLongFieldUpdater<LocalClientChannel> UNDER_WAY =
+            AtomicLongFieldUpdater.newUpdater(LocalClientChannel.class, "underWay");
+
+    private final ClientConnection connection;
+    private final int bytesMax;
+
+    /** What was sent and is not encoded yet. */
+    private volatile long underWay;
+
+    LocalClientChannel(ClientConnection connection, int bytesMax) {
+        this.connection = connection;
+        this.bytesMax = bytesMax;
+    }
+
+    @Override
+    public void attached(Attached attached) {
+        connection.deliveryLoop().post(() -> connection.attached(attached));
+    }
+
+    @Override
+    public void refused(ReasonCode reason, String cause) {
+        connection.deliveryLoop().post(() -> connection.refused(reason, cause));
+    }
+
+    @Override
+    public void send(List<Packet> packets) {
+        long bytes = bytes(packets);
+        UNDER_WAY.addAndGet(this, bytes);
+        connection
+                .deliveryLoop()
+                .post(
+                        () -> {
+                            connection.fromSession(packets);
+                            long left = UNDER_WAY.addAndGet(this, -bytes);
+                            if (left <= bytesMax && left + bytes > bytesMax) {
+                                connection.writabilityChanged();
+                            }
+                        });
+    }
+
+    @Override
+    public void close(ReasonCode reason, String cause) {
+        connection
+                .deliveryLoop()
+                .post(
+                        () -> {
+                            if (reason == ReasonCode.SESSION_TAKEN_OVER && !connection.isClosed()) {
+                                connection.count(NetCount.TAKEOVERS);
+                            }
+                            connection.close(reason, cause);
+                        });
+    }
+
+    @Override
+    public boolean congested() {
+        return connection.out().congested() || underWay > bytesMax;
+    }
+
+    @Override
+    public void leaderChanged() {
+        connection.deliveryLoop().post(connection::leaderChanged);
+    }
+
+    private static long bytes(List<Packet> packets) {
+        long bytes = 0;
+        for (Packet packet : packets) {
+            bytes += PACKET_BYTES;
+            if (packet instanceof Publish publish) {
+                bytes += publish.message().bytes();
+            }
+        }
+        return bytes;
+    }
+}

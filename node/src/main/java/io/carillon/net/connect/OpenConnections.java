@@ -1,0 +1,101 @@
+package io.carillon.net.connect;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.DisconnectHistory;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The connections that are open, and those of clients that were let in by their ids. */
+@AnyThread
+public final class OpenConnections implements ClientConnection.CloseListener {
+    private final Set<ClientConnection> all;
+    private final Map<String, ConnectedStage> clients;
+    private final DisconnectHistory disconnectHistory;
+    private final UserQuota users;
+    private final Consumer<String> letIn;
+
+    /** None yet; {@code letIn} hears the id of each client of the network that is let in. */
+    public OpenConnections(int connectionsPerUserMax, Consumer<String> letIn) {
+        this(
+                ConcurrentHashMap.newKeySet(),
+                new ConcurrentHashMap<>(),
+                new DisconnectHistory(),
+                new UserQuota(connectionsPerUserMax),
+                letIn);
+    }
+
+    private OpenConnections(
+            Set<ClientConnection> all,
+            Map<String, ConnectedStage> clients,
+            DisconnectHistory disconnectHistory,
+            UserQuota users,
+            Consumer<String> letIn) {
+        this.all = all;
+        this.clients = clients;
+        this.disconnectHistory = disconnectHistory;
+        this.users = users;
+        this.letIn = letIn;
+    }
+
+    /** The same ones, for those that may connect as often as they like. */
+    public OpenConnections unguarded() {
+        return new OpenConnections(all, clients, disconnectHistory, new UserQuota(0), _ -> {});
+    }
+
+    /** How many each user has. */
+    UserQuota users() {
+        return users;
+    }
+
+    /** True if a new connection of that client replaces one of the same user. */
+    boolean replaces(String clientId, @Nullable String userName) {
+        ConnectedStage former = clients.get(clientId);
+        return former != null && Objects.equals(former.identity().userName(), userName);
+    }
+
+    public void add(ClientConnection connection) {
+        all.add(connection);
+    }
+
+    @Override
+    public void closed(ClientConnection connection, DisconnectHistory.@Nullable Ending ending) {
+        all.remove(connection);
+        if (ending != null) {
+            disconnectHistory.add(ending);
+        }
+    }
+
+    public Set<ClientConnection> all() {
+        return all;
+    }
+
+    /** A client was let in; the last one that had its id may be on its way out. */
+    void add(String clientId, ConnectedStage stage) {
+        clients.put(clientId, stage);
+        if (stage.isNewcomer()) {
+            letIn.accept(clientId);
+        }
+    }
+
+    void remove(String clientId, ConnectedStage stage) {
+        clients.remove(clientId, stage);
+    }
+
+    /** Why clients are gone. */
+    public DisconnectHistory disconnectHistory() {
+        return disconnectHistory;
+    }
+
+    public @Nullable ConnectedStage client(String clientId) {
+        return clients.get(clientId);
+    }
+
+    public void forEachClient(Consumer<ConnectedStage> action) {
+        clients.values().forEach(action);
+    }
+}

@@ -1,0 +1,17 @@
+package io.carillon.net.connect;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import org.jspecify.annotations.Nullable;
+
+/** The reason strings for clients that are disconnected. */
+final class ReasonStrings {
+    private ReasonStrings() {}
+
+    /** The reason string: the cause, but not why credentials were not believed. */
+    static @Nullable String reasonString(ReasonCode reason, String cause) {
+        return switch (reason) {
+            case BAD_USER_NAME_OR_PASSWORD, NOT_AUTHORIZED, BANNED, UNSPECIFIED_ERROR -> null;
+            default -> cause;
+        };
+    }
+}

@@ -1,0 +1,33 @@
+package io.carillon.net.connection;
+
+import io.carillon.auth.Access;
+import io.carillon.delivery.MessageRouter;
+import io.carillon.loop.TimeOfDay;
+import io.carillon.mqtt.codec.DecoderLimits;
+import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.SessionOwner;
+import io.carillon.topic.TopicTrie;
+import java.util.List;
+
+/**
+ * The rest of the broker, as a connection uses it; shared by all connections.
+ *
+ * @param retained where retained messages are looked up, one after the other
+ * @param clock for the expiry of messages
+ */
+public record Broker(
+        ClientLimits limits,
+        DecoderLimits decoderLimits,
+        EventLoopDeliveries deliveryLoops,
+        TopicTrie topics,
+        MessageRouter router,
+        SessionOwner sessions,
+        RouteBarrier routes,
+        List<RetainedSource> retained,
+        Access access,
+        TimeOfDay clock) {
+    public Broker {
+        retained = List.copyOf(retained);
+    }
+}

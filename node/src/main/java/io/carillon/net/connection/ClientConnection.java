@@ -1,0 +1,491 @@
+package io.carillon.net.connection;
+
+import io.carillon.auth.Login;
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.codec.MalformedPacket;
+import io.carillon.mqtt.codec.PacketDecoder;
+import io.carillon.mqtt.codec.Side;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.listen.channel.CertifiedName;
+import io.carillon.net.listen.channel.ClientAddress;
+import io.carillon.net.listen.channel.ForwardedRequest;
+import io.carillon.net.listen.channel.WebOrigin;
+import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.ReadGate;
+import io.carillon.session.DropHistory;
+import io.carillon.session.DropRecord;
+import io.carillon.session.ProtocolViolation;
+import io.carillon.session.Watcher;
+import io.carillon.shard.api.Attached;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The way between the bytes of one client and the {@link Stage} that handles its packets: decodes,
+ * catches what is wrong with a packet in one place, and ends the connection once.
+ */
+@OnEventLoop
+public final class ClientConnection implements Watcher.Party {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
+
+    /** Of a packet that is not whole; with less a client does no harm. */
+    private static final int UNFINISHED_FREE_BYTES = 8 << 10;
+
+    private static final AtomicIntegerFieldUpdater<ClientConnection> TOLD_TO_CLOSE =
+            AtomicIntegerFieldUpdater.newUpdater(ClientConnection.class, "toldToClose");
+
+    private final ListenerInfo listener;
+    private final EventLoopDelivery deliveryLoop;
+    private final ChannelHandlerContext context;
+    private final CloseListener closeListener;
+    private final PacketDecoder decoder;
+    private final Input input;
+    private final Outbound out;
+    private final ReadGate gate;
+    private final Broker broker;
+    private @Nullable SlowReader slowReader;
+    private Stage stage;
+    private @Nullable DropHistory dropHistory;
+    private boolean processing;
+    private long bytesIn;
+    private long messagesIn;
+    private long messagesOut;
+    private volatile boolean closed;
+
+    /** How the client has gone, while what it sent before that is still handled. */
+    private @Nullable String gone;
+
+    /** 1 once somebody told it to close. */
+    private volatile int toldToClose;
+
+    /** Hears once that a connection is closed. */
+    public interface CloseListener {
+        /** The ending is null if the client never said who it is. */
+        void closed(ClientConnection connection, DisconnectHistory.@Nullable Ending ending);
+    }
+
+    public ClientConnection(
+            Broker broker,
+            ListenerInfo listener,
+            EventLoopDelivery deliveryLoop,
+            ChannelHandlerContext context,
+            Function<ClientConnection, Stage> firstStage,
+            CloseListener closeListener) {
+        this.broker = broker;
+        this.listener = listener;
+        this.deliveryLoop = deliveryLoop;
+        this.context = context;
+        this.closeListener = closeListener;
+        this.decoder = new PacketDecoder(broker.decoderLimits(), broker.clock(), Side.SERVER);
+        this.input = new Input(decoder);
+        this.out = new Outbound(context, deliveryLoop, broker);
+        this.gate = new ReadGate(context.channel(), this::resume);
+        this.stage = firstStage.apply(this);
+    }
+
+    public EventLoopDelivery deliveryLoop() {
+        return deliveryLoop;
+    }
+
+    /** What the client shows of itself. */
+    public Login login(String clientId, @Nullable String userName, byte @Nullable [] password) {
+        return new Login(
+                clientId,
+                userName,
+                password,
+                listener.certificates().of(context.channel()),
+                CertifiedName.of(context.channel()),
+                WebOrigin.of(context.channel()),
+                ForwardedRequest.headerOf(context.channel()),
+                ClientAddress.of(context.channel()),
+                context.channel().localAddress(),
+                listener.name());
+    }
+
+    public PacketDecoder decoder() {
+        return decoder;
+    }
+
+    public Outbound out() {
+        return out;
+    }
+
+    public ReadGate gate() {
+        return gate;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    public void count(NetCount count) {
+        deliveryLoop.counts().increment(count);
+    }
+
+    /** A PUBLISH has come. */
+    public void publishReceived() {
+        messagesIn++;
+    }
+
+    /** A PUBLISH was written. */
+    public void publishSent() {
+        messagesOut++;
+    }
+
+    long bytesIn() {
+        return bytesIn;
+    }
+
+    long messagesIn() {
+        return messagesIn;
+    }
+
+    long messagesOut() {
+        return messagesOut;
+    }
+
+    public Channel channel() {
+        return context.channel();
+    }
+
+    public ListenerInfo listener() {
+        return listener;
+    }
+
+    /** What the client publishes; a few of these messages are timed from now on. */
+    public Publish timed(Publish packet) {
+        return deliveryLoop.latencies().isDue() ? out.timed(packet) : packet;
+    }
+
+    /** Writes a packet; false if it is not for this client, see {@link Outbound#write}. */
+    public boolean write(Packet packet) {
+        boolean written = out.write(packet);
+        Watcher watcher = deliveryLoop.watcher();
+        if (watcher != null && written) {
+            watcher.packet(this, false, packet);
+        }
+        return written;
+    }
+
+    /** The client does not get something, or may not do it. */
+    public void decided(String topic, QoS qos, DropRecord.Reason reason) {
+        DropHistory ring = dropHistory;
+        if (ring == null) {
+            ring = new DropHistory();
+            dropHistory = ring;
+        }
+        DropRecord drop = ring.add(topic, qos, reason, broker.clock().millis());
+        Watcher watcher = deliveryLoop.watcher();
+        if (watcher != null) {
+            watcher.decided(this, drop);
+        }
+    }
+
+    /** The last of these, newest first. */
+    public List<DropRecord> decisions() {
+        return DropHistory.newestFirst(dropHistory);
+    }
+
+    /** From now on packets go there. */
+    public void stage(Stage next) {
+        stage = next;
+    }
+
+    /** Runs a task on the event loop: now if this is it. */
+    @AnyThread
+    public void run(Runnable task) {
+        if (deliveryLoop.loop().inEventLoop()) {
+            task.run();
+        } else {
+            deliveryLoop.post(task);
+        }
+    }
+
+    // What happens to the channel.
+
+    public void received(ByteBuf bytes) {
+        if (closed) {
+            bytes.release();
+            return;
+        }
+        int count = bytes.readableBytes();
+        bytesIn += count;
+        deliveryLoop.counts().add(NetCount.BYTES_RECEIVED, count);
+        input.add(bytes, context.alloc());
+        process();
+    }
+
+    /** Handles the packets that were read, as far as the gate lets them. */
+    private void process() {
+        if (processing) {
+            return;
+        }
+        processing = true;
+        try {
+            while (!closed && gate.isOpen()) {
+                Packet packet = input.next();
+                if (packet == null) {
+                    break;
+                }
+                deliveryLoop.received().add(packet);
+                Watcher watcher = deliveryLoop.watcher();
+                if (watcher != null) {
+                    watcher.packet(this, true, packet);
+                }
+                stage.packet(packet);
+            }
+        } catch (MalformedPacket e) { // [MQTT-3.1.4-1] [MQTT3-3.1.4-1]
+            closeForProtocolError(e.reason(), String.valueOf(e.getMessage()));
+        } catch (ProtocolViolation e) {
+            closeForProtocolError(e.reason(), String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            failed(e);
+        } finally {
+            processing = false;
+            if (closed) {
+                input.clear();
+            } else {
+                input.trim();
+                if (!gate.isOpen() && !input.isEmpty()) {
+                    gate.stopReading();
+                }
+            }
+            tellMemory();
+        }
+        if (gone != null && gate.isOpen()) {
+            closeSilently(gone);
+        }
+    }
+
+    /** What waits for the client, or for us once there is no client, has a bound for all. */
+    private void tellMemory() {
+        int waiting = input.tell(deliveryLoop.memory(), gone == null && !gate.isOpen());
+        if (waiting > UNFINISHED_FREE_BYTES && deliveryLoop.memory().unfinishedFull()) {
+            closeForMemory();
+        }
+    }
+
+    /** Very many have begun large packets at once: a client that sends more of one has to go. */
+    private void closeForMemory() {
+        count(NetCount.UNFINISHED_PACKETS);
+        close(
+                ReasonCode.QUOTA_EXCEEDED,
+                "packets that clients have not finished take too much memory");
+    }
+
+    /** The gate is open again: what was read meanwhile is handled in a turn of its own. */
+    private void resume() {
+        if (!processing) {
+            process();
+            turnEnded();
+        }
+    }
+
+    public void turnEnded() {
+        if (!closed) {
+            stage.turnEnded();
+        }
+    }
+
+    public void writabilityChanged() {
+        if (!closed) {
+            boolean congested = out.congested();
+            if (congested || slowReader != null) {
+                slowReader().congested(congested);
+            }
+            if (!congested) {
+                stage.writable();
+            }
+        }
+    }
+
+    private SlowReader slowReader() {
+        SlowReader current = slowReader;
+        if (current == null) {
+            current =
+                    new SlowReader(
+                            deliveryLoop.timeouts(),
+                            broker.limits().slowReaderTimeoutMillis(),
+                            this::readsTooSlowly);
+            slowReader = current;
+        }
+        return current;
+    }
+
+    private void readsTooSlowly() {
+        count(NetCount.SLOW_READERS_DISCONNECTED);
+        close(ReasonCode.QUOTA_EXCEEDED, "the client does not read what it is sent");
+    }
+
+    // What the shard says.
+
+    public void attached(Attached attached) {
+        stage.attached(attached);
+    }
+
+    public void refused(ReasonCode reason, String cause) {
+        if (!closed) {
+            close(reason, cause);
+            stage.refused(reason);
+        }
+    }
+
+    /** Packets of the durable session. */
+    public void fromSession(List<Packet> packets) {
+        if (!closed) {
+            stage.fromSession(packets);
+        }
+    }
+
+    /** The durable session has another leader. */
+    public void leaderChanged() {
+        if (!closed) {
+            stage.leaderChanged();
+        }
+    }
+
+    // The end.
+
+    /** The client sent what it may not [MQTT-4.13.1-1] [MQTT3-4.8.0-1]. */
+    private void closeForProtocolError(ReasonCode reason, String cause) {
+        deliveryLoop.counts().increment(NetCount.PROTOCOL_ERRORS);
+        close(reason, cause);
+    }
+
+    /** We have a bug: it costs this connection [MQTT3-4.8.0-2] and no other. */
+    public void failed(RuntimeException e) {
+        count(NetCount.FAILURES);
+        LOG.error(
+                "client {} at {}: a packet could not be handled", stage.clientName(), address(), e);
+        close(ReasonCode.UNSPECIFIED_ERROR, "the server failed");
+    }
+
+    /**
+     * Ends the connection and tells the client why, if it can be told; after that it is sent
+     * nothing [MQTT-3.14.4-1] [MQTT-3.14.4-2] [MQTT-4.13.2-1].
+     */
+    public void close(ReasonCode reason, String cause) {
+        if (closed) {
+            return;
+        }
+        if (LOG.isInfoEnabled()) {
+            LOG.info(
+                    "client {} at {} disconnected: {} ({})",
+                    stage.clientName(),
+                    address(),
+                    reason,
+                    cause);
+        }
+        MqttVersion version = decoder.version();
+        if (!out.hasVersion() && version != null) {
+            // A CONNECT that was malformed behind its version.
+            out.version(version);
+        }
+        Packet farewell = stage.closingPacket(reason, cause);
+        if (farewell != null) {
+            write(farewell);
+        }
+        end(reason, cause);
+    }
+
+    /** The client would not be let in any more. */
+    public void expel(ReasonCode reason, String cause) {
+        if (!closed) {
+            count(NetCount.PROOFS_EXPIRED);
+            close(reason, cause);
+        }
+    }
+
+    /** Ends the connection without a word: the client said goodbye, or there was no CONNECT. */
+    public void closeSilently(String cause) {
+        if (!closed) {
+            if (LOG.isDebugEnabled()) {
+                LOG.debug("client {} at {} closed: {}", stage.clientName(), address(), cause);
+            }
+            end(ReasonCode.SUCCESS, cause);
+        }
+    }
+
+    /**
+     * The network connection is gone. What came before that counts, however long it has to wait:
+     * devices send all they have, say goodbye and close at once.
+     */
+    public void lost(String cause) {
+        if (closed || gone != null) {
+            return;
+        }
+        if (gate.isOpen() || input.isEmpty()) {
+            closeSilently(cause);
+        } else {
+            gone = cause;
+            tellMemory();
+        }
+    }
+
+    /** Ends the connection soon; returns false if it has ended, or was told to already. */
+    @AnyThread
+    public boolean closeLater(ReasonCode reason, String cause) {
+        if (closed || toldToClose != 0 || !TOLD_TO_CLOSE.compareAndSet(this, 0, 1)) {
+            return false;
+        }
+        deliveryLoop.post(() -> close(reason, cause));
+        return true;
+    }
+
+    /** Who it is: roughly on other threads, as it changes when CONNECT is handled. */
+    @Override
+    @AnyThread
+    public String clientId() {
+        return stage.clientName();
+    }
+
+    @Override
+    @AnyThread
+    public String address() {
+        return ClientAddress.text(context.channel());
+    }
+
+    private void end(ReasonCode reason, String cause) {
+        closed = true;
+        closeListener.closed(this, stage.ending(reason, cause, broker.clock().millis()));
+        deliveryLoop.counts().increment(NetCount.CONNECTIONS_CLOSED);
+        if (slowReader != null) {
+            slowReader.stop();
+        }
+        try {
+            stage.ended();
+        } finally {
+            out.close();
+            if (!processing) {
+                input.clear();
+                input.tell(deliveryLoop.memory(), false);
+            }
+        }
+    }
+
+    /**
+     * By channel, so that the order of a set of them is not another in each run of a simulation.
+     */
+    @Override
+    public int hashCode() {
+        return context.channel().id().hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+}

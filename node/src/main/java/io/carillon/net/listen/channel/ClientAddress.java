@@ -1,0 +1,45 @@
+package io.carillon.net.listen.channel;
+
+import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+
+/** The address of a client: what a PROXY header says, or else the other end of the socket. */
+public final class ClientAddress {
+    /**
+     * Of a client of which its proxy says no address. It is in no network, and not on this host.
+     */
+    public static final SocketAddress UNKNOWN = InetSocketAddress.createUnresolved("unknown", 0);
+
+    private static final AttributeKey<SocketAddress> FORWARDED =
+            AttributeKey.valueOf(ClientAddress.class, "forwarded");
+
+    private ClientAddress() {}
+
+    /** Keeps what the PROXY header of a channel says. */
+    public static void forwarded(Channel channel, SocketAddress client) {
+        channel.attr(FORWARDED).set(client);
+    }
+
+    public static SocketAddress of(Channel channel) {
+        // Asking for an attribute makes it: only where there is one.
+        SocketAddress forwarded = channel.hasAttr(FORWARDED) ? channel.attr(FORWARDED).get() : null;
+        return forwarded == null ? channel.remoteAddress() : forwarded;
+    }
+
+    /** For logs: address and port, without a name look-up. */
+    public static String text(Channel channel) {
+        return text(of(channel));
+    }
+
+    /** The same of an address. */
+    public static String text(SocketAddress address) {
+        if (!(address instanceof InetSocketAddress inet)) {
+            return String.valueOf(address);
+        }
+        return inet.getAddress() == null
+                ? inet.getHostString()
+                : inet.getAddress().getHostAddress() + ":" + inet.getPort();
+    }
+}

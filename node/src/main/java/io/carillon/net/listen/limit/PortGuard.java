@@ -1,0 +1,141 @@
+package io.carillon.net.listen.limit;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.net.listen.channel.ThrottledLog;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.net.SocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stands at the listening socket of a port whose users show who they are. Of connections over which
+ * nobody has there may be as many as {@link WaitingConnections} bears, and each may have sent so
+ * much. Who serves the port tells it who has, by an event: the address of that connection's other
+ * end. For a server whose connections are all on the loop of its socket.
+ */
+@OnEventLoop
+public final class PortGuard extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
+
+    /** Those of known users included: more than there are nodes or operators. */
+    static final int CONNECTIONS_MAX = 1_024;
+
+    /** Room for a TLS handshake, the first call, and what comes before that is looked at. */
+    static final int NEWCOMER_BYTES_MAX = 512 << 10;
+
+    private final String port;
+    private final LongAdder refusals;
+    private final WaitingConnections waiting;
+    private final Map<SocketAddress, Newcomer> newcomers = new HashMap<>();
+    private final ThrottledLog line = new ThrottledLog();
+    private int open;
+
+    /**
+     * Nobody has come yet.
+     *
+     * @param port the setting that says where it is
+     * @param refusals counts connections that were closed since there were too many
+     */
+    public PortGuard(String port, LongAdder refusals) {
+        this.port = port;
+        this.refusals = refusals;
+        this.waiting =
+                new WaitingConnections(
+                        "connections to " + port + " over which nobody has shown who it is");
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel connection = (Channel) accepted;
+        if (open >= CONNECTIONS_MAX) {
+            refusals.increment();
+            connection.unsafe().closeForcibly(); // it has no event loop yet
+            if (line.isDue()) {
+                LOG.warn(
+                        "there are {} connections to {}, and no more are accepted; for a minute"
+                                + " nothing is said of others",
+                        CONNECTIONS_MAX,
+                        port);
+            }
+            return;
+        }
+        connection.pipeline().addFirst(new Newcomer(connection));
+        context.fireChannelRead(accepted);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof SocketAddress remote)) {
+            context.fireUserEventTriggered(event);
+            return;
+        }
+        Newcomer known = newcomers.remove(remote);
+        if (known != null) {
+            known.letIn();
+        }
+    }
+
+    /** Nearest to the network in a connection over which nobody has shown who it is. */
+    private final class Newcomer extends ChannelInboundHandlerAdapter {
+        private final Channel connection;
+        private long bytes;
+
+        Newcomer(Channel connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            SocketAddress remote = connection.remoteAddress();
+            open++;
+            newcomers.put(remote, this);
+            connection
+                    .closeFuture()
+                    .addListener(
+                            _ -> {
+                                open--;
+                                newcomers.remove(remote, this);
+                                waiting.remove(connection);
+                            });
+            if (!waiting.add(connection)) {
+                refusals.increment();
+            }
+            context.fireChannelActive();
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object data) {
+            ByteBuf part = (ByteBuf) data;
+            bytes += part.readableBytes();
+            if (bytes <= NEWCOMER_BYTES_MAX) {
+                context.fireChannelRead(data);
+                return;
+            }
+            part.release();
+            if (!connection.isOpen()) {
+                return;
+            }
+            refusals.increment();
+            context.close();
+            if (line.isDue()) {
+                LOG.warn(
+                        "{} has sent more than {} bytes to {} without showing who it is, and is"
+                                + " closed; for a minute nothing is said of others",
+                        connection.remoteAddress(),
+                        NEWCOMER_BYTES_MAX,
+                        port);
+            }
+        }
+
+        void letIn() {
+            waiting.remove(connection);
+            connection.pipeline().remove(this);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.carillon.net.listen.tls;
+
+import io.carillon.config.listener.ClientAuth;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.pem.TlsManagers;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.ThreadLocalRandom;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the engines of DTLS clients, by Java's own library. Its cookies do not depend on the
+ * client's address, but on a secret of the context: so addresses are spread over many contexts, in
+ * a way that nobody can foresee. A client that asks for a cookie at its own address has one for
+ * other addresses about once in a thousand times, and so gains nothing by it.
+ */
+@OnEventLoop
+public final class DtlsContexts {
+    private static final int CONTEXTS = 1_024;
+
+    /** Cannot be split into less by the handshake; more than any path takes is of no use. */
+    private static final int PACKET_BYTES_LEAST = 1_400;
+
+    /** What DTLS adds to a packet, at most. */
+    private static final int OVERHEAD_BYTES = 100;
+
+    private final TlsMaterial material;
+    private final ClientAuth clientAuth;
+    private final int packetBytesMax;
+    private final KeyManager[] keys;
+    private final TrustManager[] trust;
+    private final int secret = ThreadLocalRandom.current().nextInt();
+    private final @Nullable SSLContext[] contexts = new @Nullable SSLContext[CONTEXTS];
+
+    DtlsContexts(TlsMaterial material, ClientAuth clientAuth, int datagramBytesMax)
+            throws TlsException {
+        this.material = material;
+        this.clientAuth = clientAuth;
+        this.packetBytesMax = packetBytes(datagramBytesMax);
+        try {
+            this.keys = TlsManagers.keys(material.server());
+            this.trust = trust(material);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new TlsException("DTLS cannot use the certificate: " + e.getMessage(), e);
+        }
+    }
+
+    /** The largest datagram with DTLS around it. */
+    public static int packetBytes(int datagramBytesMax) {
+        return Math.max(PACKET_BYTES_LEAST, datagramBytesMax + OVERHEAD_BYTES);
+    }
+
+    /** True if the files have been read anew since. */
+    boolean isOf(TlsMaterial other) {
+        return material.equals(other);
+    }
+
+    /** A new engine for a client at that address. */
+    SSLEngine engine(InetAddress client) throws GeneralSecurityException {
+        int place = (client.hashCode() ^ secret) * 0x9E3779B1 >>> 22;
+        SSLContext context = contexts[place];
+        if (context == null) {
+            context = SSLContext.getInstance("DTLSv1.2");
+            context.init(keys, trust, null);
+            contexts[place] = context;
+        }
+        SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(false);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setMaximumPacketSize(packetBytesMax);
+        parameters.setNeedClientAuth(clientAuth == ClientAuth.REQUIRED);
+        if (clientAuth == ClientAuth.OPTIONAL) {
+            parameters.setWantClientAuth(true);
+        }
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+
+    private static TrustManager[] trust(TlsMaterial material)
+            throws GeneralSecurityException, IOException, TlsException {
+        if (!material.revoked().isEmpty()) {
+            return Revocation.trust(material.clientCas(), material.revoked()).getTrustManagers();
+        }
+        return TlsManagers.trust(material.clientCas());
+    }
+}

@@ -1,0 +1,251 @@
+package io.carillon.net.listen.tls;
+
+import io.carillon.config.listener.ClientAuth;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.net.listen.channel.ListenCounts;
+import io.carillon.net.listen.limit.AddressRate;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.DatagramPacket;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * DTLS 1.2 between a socket and what reads its datagrams, a session for each address. A client is
+ * remembered only once it has sent back the cookie, so once it is where it says it is: until then
+ * each of its hellos is answered by an engine that is thrown away. Java's engines have to have seen
+ * both hellos; so a new one is first given the one that was answered before, which follows from the
+ * other.
+ */
+@OnEventLoop
+public final class DtlsGate extends ChannelDuplexHandler {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
+
+    /** Sessions on which no connection rests yet, or any more. */
+    private static final int UNUSED_MAX = 4_096;
+
+    private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final int SCRATCH_BYTES = 32 << 10;
+
+    private final String listener;
+    private final Supplier<TlsMaterial> material;
+    private final CertifiedChannels certified;
+    private final ClientAuth clientAuth;
+    private final int datagramBytesMax;
+    private final @Nullable AddressRate rate;
+    private final ListenCounts counts;
+    private final ByteBuffer scratch = ByteBuffer.allocate(SCRATCH_BYTES);
+    private final Map<InetSocketAddress, DtlsSession> sessions = new HashMap<>();
+    private final Map<InetSocketAddress, DtlsSession> unused = new HashMap<>();
+    private DtlsContexts contexts;
+
+    /**
+     * The gate of a listener.
+     *
+     * @param material the files as they were read last
+     * @param rate of handshakes, or null for no limit
+     */
+    public DtlsGate(
+            String listener,
+            Supplier<TlsMaterial> material,
+            CertifiedChannels certified,
+            ClientAuth clientAuth,
+            int datagramBytesMax,
+            @Nullable AddressRate rate,
+            ListenCounts counts)
+            throws TlsException {
+        this.listener = listener;
+        this.material = material;
+        this.certified = certified;
+        this.clientAuth = clientAuth;
+        this.datagramBytesMax = datagramBytesMax;
+        this.rate = rate;
+        this.counts = counts;
+        this.contexts = new DtlsContexts(material.get(), clientAuth, datagramBytesMax);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        var timer =
+                context.executor().scheduleAtFixedRate(() -> look(context), 1, 1, TimeUnit.SECONDS);
+        context.channel().closeFuture().addListener(_ -> timer.cancel(false));
+        context.fireChannelActive();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        DatagramPacket datagram = (DatagramPacket) message;
+        InetSocketAddress client = datagram.sender();
+        DtlsSession session = sessions.get(client);
+        DtlsHello any = DtlsHello.read(datagram.content());
+        DtlsHello hello = any == null || session != null && session.isOf(any) ? null : any;
+        try {
+            if (hello != null) {
+                greet(context, client, hello);
+            } else if (session != null) {
+                session.receive(
+                        datagram.content().nioBuffer(),
+                        plain ->
+                                context.fireChannelRead(
+                                        new DatagramPacket(plain, datagram.recipient(), client)));
+                answer(context, client, session);
+            }
+        } catch (SSLException | GeneralSecurityException | TlsException e) {
+            counts.tlsFailures().increment();
+            if (session != null && hello == null) {
+                // Who has a session is there: that cannot be said of who sends a hello.
+                end(context, client, session, String.valueOf(e.getMessage()));
+            }
+        } finally {
+            datagram.release();
+        }
+    }
+
+    private void greet(ChannelHandlerContext context, InetSocketAddress client, DtlsHello hello)
+            throws SSLException, GeneralSecurityException, TlsException {
+        if (hello.hasCookie() && rate != null && rate.isUsedUp(client.getAddress())) {
+            counts.overRate().increment(); // before keys cost anything
+            return;
+        }
+        DtlsSession begun = new DtlsSession(contexts().engine(client.getAddress()), scratch, hello);
+        begun.receive(ByteBuffer.wrap(hello.first()), ByteBuf::release);
+        if (hello.hasCookie()) {
+            begun.takeAnswers().forEach(ByteBuf::release); // it has that one
+            begun.receive(ByteBuffer.wrap(hello.bytes()), ByteBuf::release);
+            if (begun.isPastCookies()) {
+                if (rate != null) {
+                    var _ = rate.admits(client.getAddress()); // nobody else can use it up
+                }
+                begin(context, client, begun);
+            }
+        }
+        answer(context, client, begun);
+    }
+
+    /**
+     * The client is where it says it is. A session that it had is over: it has forgotten it, or is
+     * another one.
+     */
+    private void begin(
+            ChannelHandlerContext context, InetSocketAddress client, DtlsSession session) {
+        if (unused.size() < UNUSED_MAX) {
+            session.unusedSince(now(context));
+            DtlsSession former = sessions.put(client, session);
+            unused.put(client, session);
+            if (former != null) {
+                former.replaced();
+            }
+        }
+    }
+
+    private DtlsContexts contexts() throws TlsException {
+        TlsMaterial present = material.get();
+        if (!contexts.isOf(present)) {
+            contexts = new DtlsContexts(present, clientAuth, datagramBytesMax);
+        }
+        return contexts;
+    }
+
+    private static void answer(
+            ChannelHandlerContext context, InetSocketAddress client, DtlsSession session) {
+        List<ByteBuf> answers = session.takeAnswers();
+        if (!answers.isEmpty()) {
+            for (ByteBuf each : answers) {
+                var _ = context.write(new DatagramPacket(each, client), context.voidPromise());
+            }
+            context.flush();
+        }
+    }
+
+    /** What has no session to go by is dropped, as the network might. */
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        DatagramPacket datagram = (DatagramPacket) message;
+        InetSocketAddress client = datagram.recipient();
+        DtlsSession session = sessions.get(client);
+        try {
+            if (session != null && session.isEstablished()) {
+                session.send(datagram.content().nioBuffer());
+                for (ByteBuf each : session.takeAnswers()) {
+                    var _ = context.write(new DatagramPacket(each, client), context.voidPromise());
+                }
+            }
+        } catch (SSLException e) {
+            counts.tlsFailures().increment();
+            end(context, client, session, String.valueOf(e.getMessage()));
+        } finally {
+            datagram.release();
+        }
+        if (!promise.isVoid()) {
+            promise.setSuccess();
+        }
+    }
+
+    /** Once a second: handshakes that stand still, and sessions that nobody uses. */
+    private void look(ChannelHandlerContext context) {
+        for (Map.Entry<InetSocketAddress, DtlsSession> each : List.copyOf(unused.entrySet())) {
+            DtlsSession session = each.getValue();
+            if (now(context) - session.unusedSince() > UNUSED_NANOS_MAX) {
+                end(context, each.getKey(), session, "no client uses it");
+                continue;
+            }
+            try {
+                session.resend();
+                answer(context, each.getKey(), session);
+            } catch (SSLException e) {
+                end(context, each.getKey(), session, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private void end(
+            ChannelHandlerContext context,
+            InetSocketAddress client,
+            DtlsSession session,
+            String cause) {
+        LOG.debug("listener {} ends DTLS with {}: {}", listener, client, cause);
+        sessions.remove(client, session);
+        unused.remove(client, session);
+        session.close();
+        answer(context, client, session);
+    }
+
+    /** A connection rests on the session of its address, as long as it is open. */
+    public void link(Channel connection) {
+        InetSocketAddress client = (InetSocketAddress) connection.remoteAddress();
+        DtlsSession session = sessions.get(client);
+        if (session == null) {
+            return;
+        }
+        certified.add(connection, session.agreed());
+        session.link(connection);
+        unused.remove(client, session);
+        connection
+                .closeFuture()
+                .addListener(
+                        _ -> {
+                            long now = connection.eventLoop().ticker().nanoTime();
+                            if (session.unlink(connection, now)
+                                    && session.equals(sessions.get(client))) {
+                                unused.put(client, session);
+                            }
+                        });
+    }
+
+    private static long now(ChannelHandlerContext context) {
+        return context.executor().ticker().nanoTime();
+    }
+}

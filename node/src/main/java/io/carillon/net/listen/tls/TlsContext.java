@@ -1,0 +1,213 @@
+package io.carillon.net.listen.tls;
+
+import io.carillon.config.listener.TlsConfig;
+import io.carillon.loop.AnyThread;
+import io.carillon.net.listen.channel.ListenException;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.netty.util.ReferenceCountUtil;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * TLS of one listener, by BoringSSL where it loads, else by Java's own engine. {@link #reload}
+ * takes up changed files for new connections; if they are not good, the old ones stay in force.
+ * BoringSSL ignores max_fragment_length, so a client that sends it gets Java's engine.
+ *
+ * <p>Engines and contexts of BoringSSL are counted and freed with their last user: finalizers would
+ * keep each engine until the collector has found it twice. Clients resume sessions by tickets (1.3)
+ * or out of the library's cache (1.2).
+ */
+@AnyThread
+public final class TlsContext implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
+
+    private final String listener;
+    private final TlsConfig config;
+    private final long handshakeTimeoutMillis;
+    private final CertifiedChannels certified;
+    private volatile SslContext context;
+    private volatile SslContext fragmenting;
+    private volatile TlsMaterial material;
+    private @Nullable SslContext replaced;
+    private boolean closed;
+    private volatile Instant expiry;
+
+    private TlsContext(String listener, TlsConfig config, long handshakeTimeoutMillis)
+            throws TlsException {
+        this.listener = listener;
+        this.config = config;
+        this.handshakeTimeoutMillis = handshakeTimeoutMillis;
+        this.material = TlsMaterial.read(config);
+        this.context = build(config, material, fastestProvider());
+        this.fragmenting = build(config, material, SslProvider.JDK);
+        this.expiry = material.expiry();
+        this.certified = new CertifiedChannels(config.clientCrl().isPresent(), material.revoked());
+        warn(material);
+    }
+
+    /** Reads the files; blocks on them. */
+    public static TlsContext of(String listener, TlsConfig config, long handshakeTimeoutMillis)
+            throws ListenException {
+        try {
+            return new TlsContext(listener, config, handshakeTimeoutMillis);
+        } catch (TlsException e) {
+            throw new ListenException(
+                    "listener " + listener + " cannot use TLS: " + e.getMessage());
+        }
+    }
+
+    /** The library that does it, for the log. */
+    static String engine() {
+        return OpenSsl.isAvailable() ? OpenSsl.versionString() : "the JDK's TLS";
+    }
+
+    SslHandler newHandler(ByteBufAllocator allocator, RecordLimit asked) {
+        RecordLimit limit = config.smallRecords() ? asked : RecordLimit.NONE;
+        SslHandler handler = (limit.fragmentLength() ? fragmenting : context).newHandler(allocator);
+        handler.setWrapDataSize(limit.dataBytesMax());
+        handler.setHandshakeTimeoutMillis(
+                0); // TlsOutcome has counted since the connection was accepted
+        return handler;
+    }
+
+    long handshakeTimeoutMillis() {
+        return handshakeTimeoutMillis;
+    }
+
+    /** The files as they were read last, for DTLS: that has engines of its own. */
+    public TlsMaterial material() {
+        return material;
+    }
+
+    /** Its connections whose clients have a certificate. */
+    public CertifiedChannels certified() {
+        return certified;
+    }
+
+    /** All that it reads. */
+    public List<Path> files() {
+        List<Path> files = new ArrayList<>(List.of(config.certificate(), config.privateKey()));
+        config.clientCa().ifPresent(files::add);
+        config.clientCrl().ifPresent(files::add);
+        return files;
+    }
+
+    /** When the certificate in use ends. */
+    public Instant expiry() {
+        return expiry;
+    }
+
+    public String listener() {
+        return listener;
+    }
+
+    /**
+     * Reads the files again, and ends the connections of clients whose certificates are revoked;
+     * blocks on them. Why the old ones stay in force, or null.
+     */
+    public synchronized @Nullable String reload() {
+        if (closed) {
+            return "the listener is closed";
+        }
+        try {
+            TlsMaterial read = TlsMaterial.read(config);
+            SslContext freshFragmenting = build(config, read, SslProvider.JDK);
+            SslContext fresh = build(config, read, fastestProvider());
+            // A loop may be about to use the one in force: it is let go when it is replaced twice.
+            ReferenceCountUtil.release(replaced);
+            replaced = context;
+            context = fresh;
+            fragmenting = freshFragmenting;
+            material = read;
+            expiry = read.expiry();
+            LOG.info(
+                    "listener {} has read its certificate anew: it is valid until {}",
+                    listener,
+                    read.expiry());
+            warn(read);
+            certified.revoke(read.revoked());
+            return null;
+        } catch (TlsException e) {
+            LOG.error(
+                    "listener {} keeps its old certificate, the new files are no good: {}",
+                    listener,
+                    e.getMessage());
+            return e.getMessage();
+        }
+    }
+
+    /** Lets go of the library's memory; connections that are open keep theirs. */
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            ReferenceCountUtil.release(replaced);
+            ReferenceCountUtil.release(context);
+        }
+    }
+
+    private void warn(TlsMaterial material) {
+        for (String warning : material.warnings(Instant.now())) {
+            LOG.warn("listener {}: {}", listener, warning);
+        }
+    }
+
+    private static SslProvider fastestProvider() {
+        return OpenSsl.isAvailable() ? SslProvider.OPENSSL_REFCNT : SslProvider.JDK;
+    }
+
+    private static SslContext build(TlsConfig config, TlsMaterial material, SslProvider provider)
+            throws TlsException {
+        SslContextBuilder builder =
+                SslContextBuilder.forServer(material.server().key(), material.server().chain())
+                        .sslProvider(provider)
+                        .protocols(config.protocols())
+                        .clientAuth(
+                                switch (config.clientAuth()) {
+                                    case NONE -> ClientAuth.NONE;
+                                    case OPTIONAL -> ClientAuth.OPTIONAL;
+                                    case REQUIRED -> ClientAuth.REQUIRE;
+                                });
+        if (!material.revoked().isEmpty()) {
+            builder.trustManager(Revocation.trust(material.clientCas(), material.revoked()));
+        } else if (!material.clientCas().isEmpty()) {
+            builder.trustManager(material.clientCas());
+        }
+        if (!config.ciphers().isEmpty()) {
+            // Java's engine fails each handshake for a name that only BoringSSL knows.
+            builder.ciphers(
+                    config.ciphers(),
+                    provider == fastestProvider()
+                            ? IdentityCipherSuiteFilter.INSTANCE
+                            : SupportedCipherSuiteFilter.INSTANCE);
+        }
+        try {
+            return builder.build();
+        } catch (SSLException | IllegalArgumentException e) {
+            throw new TlsException(
+                    "the TLS library refuses "
+                            + config.certificate()
+                            + " with protocols "
+                            + config.protocols()
+                            + " and ciphers "
+                            + config.ciphers()
+                            + ": "
+                            + e.getMessage(),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.carillon.net.listen.tls;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.net.listen.channel.ClientAddress;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Waits for the end of a TLS handshake: keeps the client's certificate for its authentication, or
+ * says and counts why there is no connection. Then it leaves the pipeline.
+ */
+@OnEventLoop
+public final class TlsOutcome extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
+
+    private final TlsContext tls;
+    private final LongAdder failures;
+    private @Nullable Future<?> timeout;
+
+    public TlsOutcome(TlsContext tls, LongAdder failures) {
+        this.tls = tls;
+        this.failures = failures;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        long millis = tls.handshakeTimeoutMillis();
+        Runnable late = () -> refuse(context, "handshake timed out after " + millis + "ms");
+        timeout = context.executor().schedule(late, millis, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        stopTimeout();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof SslHandshakeCompletionEvent outcome)) {
+            context.fireUserEventTriggered(event);
+        } else if (outcome.isSuccess()) {
+            SslHandler handler = context.pipeline().get(SslHandler.class);
+            tls.certified().add(context.channel(), handler.engine().getSession());
+            context.pipeline().remove(this);
+        } else if (outcome.cause() instanceof ClosedChannelException) {
+            // It went away by itself, as balancers do that only look whether somebody listens.
+            LOG.debug(
+                    "listener {}: {} left before the end of the TLS handshake",
+                    tls.listener(),
+                    ClientAddress.text(context.channel()));
+        } else {
+            refuse(context, reason(outcome.cause()));
+        }
+    }
+
+    private void refuse(ChannelHandlerContext context, String reason) {
+        if (timeout == null) {
+            return; // closing fails the handshake once more
+        }
+        stopTimeout();
+        failures.increment();
+        LOG.info(
+                "listener {} refused {}: the TLS handshake failed: {}",
+                tls.listener(),
+                ClientAddress.text(context.channel()),
+                reason);
+        context.close();
+    }
+
+    private void stopTimeout() {
+        if (timeout != null) {
+            timeout.cancel(false);
+            timeout = null;
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        // The event above tells the same with less around it.
+        context.close();
+    }
+
+    /** The first cause of all: those above it only say that TLS has a problem. */
+    private static String reason(Throwable failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        String message = cause.getMessage();
+        return message == null ? cause.getClass().getSimpleName() : message;
+    }
+}

@@ -1,0 +1,152 @@
+package io.carillon.net.loop;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.session.Watcher;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.timing.Durations;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The delivery loops of all event loops; the place in the list is the delivery loop's index. */
+@AnyThread
+public final class EventLoopDeliveries {
+    private final List<EventLoopDelivery> deliveryLoops;
+    private volatile boolean refusing;
+    private volatile boolean pausing;
+
+    public EventLoopDeliveries(List<EventLoopDelivery> deliveryLoops) {
+        this.deliveryLoops = List.copyOf(deliveryLoops);
+    }
+
+    /**
+     * The delivery loops of the loops that serve the connections.
+     *
+     * @param inboxBytesMax what may wait per loop until publishers pause
+     */
+    public static EventLoopDeliveries of(EventLoopGroup group, long inboxBytesMax) {
+        List<EventLoopDelivery> deliveryLoops = new ArrayList<>();
+        List<EventExecutor> loops = new ArrayList<>();
+        group.forEach(loops::add);
+        for (EventExecutor loop : loops) {
+            LoopMemory memory = LoopMemory.ofProcess(loops.size());
+            deliveryLoops.add(
+                    new EventLoopDelivery(
+                            deliveryLoops.size(), (EventLoop) loop, inboxBytesMax, memory));
+        }
+        return new EventLoopDeliveries(deliveryLoops);
+    }
+
+    /** As the router wants them. */
+    public List<DeliveryLoop> deliveryLoops() {
+        return List.copyOf(deliveryLoops);
+    }
+
+    /** The sum over all loops. */
+    public long count(NetCount count) {
+        long sum = 0;
+        for (EventLoopDelivery deliveryLoop : deliveryLoops) {
+            sum += deliveryLoop.counts().get(count);
+        }
+        return sum;
+    }
+
+    /** How long the slowest loop takes to get to a task, in nanoseconds. */
+    public CompletableFuture<Long> delayNanos() {
+        long asked = System.nanoTime();
+        CompletableFuture<Long> slowest = CompletableFuture.completedFuture(0L);
+        for (EventLoopDelivery deliveryLoop : deliveryLoops) {
+            slowest =
+                    slowest.thenCombine(
+                            CompletableFuture.supplyAsync(
+                                    () -> System.nanoTime() - asked, deliveryLoop.loop()),
+                            Math::max);
+        }
+        return slowest;
+    }
+
+    /** From now on this one hears of all packets, or nobody. */
+    public void watch(@Nullable Watcher watcher) {
+        deliveryLoops.forEach(deliveryLoop -> deliveryLoop.watch(watcher));
+    }
+
+    /** Packets of that kind from clients. */
+    public long received(PacketCounts.Kind kind) {
+        return deliveryLoops.stream()
+                .mapToLong(deliveryLoop -> deliveryLoop.received().get(kind))
+                .sum();
+    }
+
+    /** Packets of that kind to clients. */
+    public long sent(PacketCounts.Kind kind) {
+        return deliveryLoops.stream()
+                .mapToLong(deliveryLoop -> deliveryLoop.sent().get(kind))
+                .sum();
+    }
+
+    /** Bytes of payload from clients. */
+    public long payloadBytesReceived() {
+        return deliveryLoops.stream()
+                .mapToLong(deliveryLoop -> deliveryLoop.received().payloadBytes())
+                .sum();
+    }
+
+    /** Bytes of payload to clients. */
+    public long payloadBytesSent() {
+        return deliveryLoops.stream()
+                .mapToLong(deliveryLoop -> deliveryLoop.sent().payloadBytes())
+                .sum();
+    }
+
+    /** From a message's arrival until it is written to a subscriber of this node. */
+    public List<Durations> deliveries() {
+        return deliveryLoops.stream()
+                .map(deliveryLoop -> deliveryLoop.latencies().deliveries())
+                .toList();
+    }
+
+    /** From the arrival of a QoS 1 or 2 message until it is acknowledged. */
+    public List<Durations> acknowledgements() {
+        return deliveryLoops.stream()
+                .map(deliveryLoop -> deliveryLoop.latencies().acknowledgements())
+                .toList();
+    }
+
+    /** The delivery loop of a loop of the group. */
+    public EventLoopDelivery of(EventLoop loop) {
+        for (EventLoopDelivery deliveryLoop : deliveryLoops) {
+            if (deliveryLoop.loop().equals(loop)) {
+                return deliveryLoop;
+            }
+        }
+        throw new IllegalArgumentException(loop + " serves no connections");
+    }
+
+    /** From now on clients are refused, or not, and publishers pause, or don't. */
+    public void shedLoad(boolean refuseClients, boolean pausePublishers) {
+        refusing = refuseClients;
+        pausing = pausePublishers;
+    }
+
+    /** True while nobody should be let in: the node has too much to do. */
+    public boolean refusesClients() {
+        return refusing;
+    }
+
+    /** True while publishers should pause: some loop cannot follow, or the node as a whole. */
+    public boolean congested() {
+        if (pausing) {
+            return true;
+        }
+        for (EventLoopDelivery deliveryLoop : deliveryLoops) {
+            if (deliveryLoop.congested()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

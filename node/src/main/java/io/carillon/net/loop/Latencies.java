@@ -1,0 +1,57 @@
+package io.carillon.net.loop;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.timing.Durations;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One event loop's histogram of the time that messages take through this node: one of {@value
+ * #TIMED_OF} that its clients publish is timed, so that all others cost no look at a clock. The
+ * moment of its arrival goes with the message.
+ */
+@OnEventLoop
+public final class Latencies {
+    private static final int TIMED_OF = 64;
+
+    private final Durations deliveries = new Durations();
+    private final Durations acknowledgements = new Durations();
+
+    /** Messages so far. */
+    private final CounterCells messages = new CounterCells(1);
+
+    /** Whether the message at hand is one to be timed. */
+    public boolean isDue() {
+        return messages.add(0, 1) % TIMED_OF == 1;
+    }
+
+    /** Now, as {@link Message#arrival} has it: in microseconds, begins anew after 71 minutes. */
+    public static int moment() {
+        return (int) TimeUnit.NANOSECONDS.toMicros(System.nanoTime()) | 1;
+    }
+
+    private static long nanosSince(int moment) {
+        return TimeUnit.MICROSECONDS.toNanos(Integer.toUnsignedLong(moment() - moment));
+    }
+
+    /** A message that arrived then is written to a subscriber. */
+    public void delivered(int arrival) {
+        deliveries.add(nanosSince(arrival));
+    }
+
+    /** A message that arrived then is acknowledged. */
+    public void acknowledged(int arrival) {
+        acknowledgements.add(nanosSince(arrival));
+    }
+
+    @AnyThread
+    Durations deliveries() {
+        return deliveries;
+    }
+
+    @AnyThread
+    Durations acknowledgements() {
+        return acknowledgements;
+    }
+}

@@ -1,0 +1,94 @@
+package io.carillon.net.loop;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.OnEventLoop;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufAllocatorMetric;
+import io.netty.buffer.ByteBufAllocatorMetricProvider;
+import io.netty.util.internal.PlatformDependent;
+
+/**
+ * Accounts for the memory that the clients of one event loop hold together. Each has limits of its
+ * own; this one holds when very many use theirs up at once.
+ */
+@OnEventLoop
+public final class LoopMemory {
+    /** Queues may take that part of the heap, all loops together. */
+    private static final int QUEUES_PART = 4;
+
+    /** Packets that clients have begun may take that part of what buffers may. */
+    private static final int UNFINISHED_PART = 4;
+
+    /** A single packet may take that part; the configuration sees to it. */
+    private static final int PACKET_PART = 8;
+
+    private static final long ONE_PACKET_BYTES = 8 << 20;
+
+    private final long queuedBytesMax;
+    private final long bufferBytesMax;
+    private final long unfinishedBytesMax;
+    private long queuedBytes;
+    private long unfinishedBytes;
+    private volatile boolean tight;
+
+    /**
+     * Bounds in bytes: of what waits in queues, of what is in buffers, and of packets that are not
+     * whole.
+     */
+    public LoopMemory(long queuedBytesMax, long bufferBytesMax, long unfinishedBytesMax) {
+        this.unfinishedBytesMax = unfinishedBytesMax;
+        this.queuedBytesMax = queuedBytesMax;
+        this.bufferBytesMax = bufferBytesMax;
+    }
+
+    /** The share of one loop in a process with so many. */
+    static LoopMemory ofProcess(int loops) {
+        long buffers = PlatformDependent.maxDirectMemory();
+        // Where memory is little, one packet as large as may be has room at each loop all the same.
+        long unfinished =
+                Math.max(
+                        buffers / UNFINISHED_PART / loops,
+                        Math.min(buffers / PACKET_PART, ONE_PACKET_BYTES));
+        return new LoopMemory(
+                Runtime.getRuntime().maxMemory() / QUEUES_PART / loops,
+                buffers / 4 * 3,
+                unfinished);
+    }
+
+    /** The queue of a session has grown, or shrunk, by that. */
+    public void queued(long bytes) {
+        queuedBytes += bytes;
+    }
+
+    /** Packets of which not all has come take so many bytes more, or less. */
+    public void unfinished(long bytes) {
+        unfinishedBytes += bytes;
+    }
+
+    /** True while nobody should send more of a packet that is not whole. */
+    public boolean unfinishedFull() {
+        return unfinishedBytes > unfinishedBytesMax;
+    }
+
+    /** True while no more messages should wait for clients. */
+    public boolean queuesFull() {
+        return queuedBytes > queuedBytesMax;
+    }
+
+    /** Looks how much the buffers of the process take; once per turn. */
+    void look(ByteBufAllocator allocator) {
+        if (allocator instanceof ByteBufAllocatorMetricProvider provider) {
+            ByteBufAllocatorMetric metric = provider.metric();
+            boolean now = metric.usedDirectMemory() > bufferBytesMax;
+            if (now != tight) {
+                tight = now;
+            }
+        }
+    }
+
+    /** True while buffers take most of what they may: nobody should fill up more than a few. */
+    @AnyThread
+    public boolean tight() {
+        return tight;
+    }
+}

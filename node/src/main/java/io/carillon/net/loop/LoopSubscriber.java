@@ -1,0 +1,14 @@
+package io.carillon.net.loop;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.shard.api.Publication;
+import io.carillon.topic.Subscriber;
+import io.carillon.topic.Target;
+
+/** A subscriber that lives on a delivery loop's loop. */
+@OnEventLoop
+public interface LoopSubscriber extends Subscriber {
+
+    /** Takes a message that one of its subscriptions matches. */
+    void deliver(Publication publication, Target target);
+}

@@ -1,0 +1,290 @@
+package io.carillon.net.publish;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ClientLimits;
+import io.carillon.net.connection.PublishRate;
+import io.carillon.net.connection.ReceiveQuota;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.subscribe.DurableLink;
+import io.carillon.net.subscribe.SessionLink;
+import io.carillon.net.subscribe.TransientLink;
+import io.carillon.session.DropRecord;
+import io.carillon.session.ProtocolViolation;
+import io.carillon.shard.api.Publication;
+import io.carillon.topic.Match;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles a client's PUBLISH: checked, allowed, routed, acknowledged.
+ *
+ * <p>A message without permission is dropped. A 5.0 client is told so by 0x87; others get the usual
+ * acknowledgement [MQTT3-3.3.5-2]: closing the connection instead would make the client come back
+ * and try again for ever.
+ */
+@OnEventLoop
+public final class PublishFlow implements AckQueue.Sink {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
+
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final Client client;
+    private final SessionLink session;
+    private final ReceiveQuota quota;
+    private final PublishRoutes routes;
+    private final AckQueue acks;
+    private final @Nullable PublishThrottle throttle;
+    private boolean refusalLogged;
+    private boolean failureLogged;
+
+    /**
+     * Whether the first message came from a bridge; null before. Released bridges drop what is
+     * refused by a quota, and send again what met an error.
+     */
+    private @Nullable Boolean isBridge;
+
+    public PublishFlow(
+            ClientConnection connection,
+            Broker broker,
+            Client client,
+            SessionLink session,
+            ReceiveQuota quota) {
+        this.connection = connection;
+        this.broker = broker;
+        this.client = client;
+        this.session = session;
+        this.quota = quota;
+        this.routes = new PublishRoutes(broker.access());
+        this.acks =
+                new AckQueue(
+                        connection.deliveryLoop(), this, broker.limits().publishTimeoutMillis());
+        PublishRate rate = broker.limits().publishRate();
+        this.throttle =
+                rate.isLimited() ? new PublishThrottle(connection, client.id(), rate) : null;
+    }
+
+    public void publish(Publish received) {
+        connection.publishReceived();
+        if (throttle != null) {
+            throttle.published(received.message().bytes());
+        }
+        Publish packet = connection.timed(received);
+        check(packet);
+        PublishRoute route = routes.of(packet.message().topic());
+        if (!route.allows(packet.qos(), packet.retain(), broker.access(), client.identity())) {
+            refuse(packet);
+            return;
+        }
+        // [MQTT-3.3.4-1] [MQTT3-3.3.4-1]
+        switch (packet.qos()) {
+            case AT_MOST_ONCE -> broker.router().publish(publication(packet), match(route), null);
+            case AT_LEAST_ONCE -> {
+                quota.take();
+                route(packet, route);
+            }
+            case EXACTLY_ONCE -> exactlyOnce(packet, route);
+        }
+    }
+
+    private void check(Publish packet) {
+        ClientLimits limits = broker.limits();
+        if (packet.qos().level() > limits.maximumQos().level()) {
+            // [MQTT-3.2.2-11]
+            throw new ProtocolViolation(
+                    ReasonCode.QOS_NOT_SUPPORTED, "PUBLISH with QoS " + packet.qos().level());
+        }
+        if (packet.retain() && !limits.retainAvailable()) {
+            // [MQTT-3.2.2-14]
+            throw new ProtocolViolation(
+                    ReasonCode.RETAIN_NOT_SUPPORTED, "PUBLISH of a retained message");
+        }
+    }
+
+    private void exactlyOnce(Publish packet, PublishRoute route) {
+        switch (session) {
+            case DurableLink durable -> {
+                quota.take();
+                durable.fromClient(packet);
+            }
+            case TransientLink transientLink -> {
+                if (transientLink.receive(packet.packetId())) {
+                    quota.take();
+                    route(packet, route);
+                } else {
+                    repeated(packet.packetId());
+                }
+            }
+        }
+    }
+
+    /** A repeat is answered in its turn, and not published again [MQTT-4.3.3-10]. */
+    private void repeated(int packetId) {
+        if (!acks.isPending(packetId, QoS.EXACTLY_ONCE)) {
+            acks.open(packetId, QoS.EXACTLY_ONCE).done(ReasonCode.SUCCESS);
+        }
+    }
+
+    private void route(Publish packet, PublishRoute route) {
+        if (isBridge == null) {
+            isBridge = client.isV5() && BridgeProperty.isIn(packet.message().properties());
+        }
+        PendingAck ack = acks.open(packet.packetId(), packet.qos());
+        ReasonCode outcome = broker.router().publish(publication(packet), match(route), ack);
+        if (outcome != null) {
+            ack.done(outcome);
+        } else {
+            acks.watch();
+        }
+    }
+
+    private Publication publication(Publish packet) {
+        return new Publication(
+                packet.message(),
+                packet.qos(),
+                packet.retain(),
+                client.id(),
+                client.attachment(),
+                null,
+                packet.retain() ? client.principal() : null);
+    }
+
+    private Match match(PublishRoute route) {
+        return route.match(broker.topics());
+    }
+
+    private void refuse(Publish packet) {
+        connection.count(NetCount.PUBLISHES_NOT_AUTHORIZED);
+        connection.decided(
+                packet.message().topic().name(), packet.qos(), DropRecord.Reason.NOT_AUTHORIZED);
+        if (!refusalLogged) {
+            refusalLogged = true;
+            LOG.info(
+                    "client {} at {} may not publish to {}{}: the message is dropped; on"
+                            + " this connection that is not said again",
+                    client.id(),
+                    connection.address(),
+                    packet.message().topic(),
+                    PublishPermission.whyPublish(
+                                    broker.access(),
+                                    client.identity(),
+                                    packet.message().topic(),
+                                    packet.qos(),
+                                    packet.retain())
+                            .inBrackets());
+        }
+        if (!packet.qos().acknowledged()) {
+            return;
+        }
+        if (packet.qos() == QoS.EXACTLY_ONCE
+                && !client.isV5()
+                && session instanceof TransientLink link
+                && !link.receive(packet.packetId())) {
+            repeated(packet.packetId());
+            return;
+        }
+        quota.take();
+        acks.open(packet.packetId(), packet.qos())
+                .done(client.isV5() ? ReasonCode.NOT_AUTHORIZED : ReasonCode.SUCCESS);
+    }
+
+    /** The message is stored and handed over wherever it must be, or will not be. */
+    @Override
+    public void acknowledge(int packetId, QoS qos, ReasonCode outcome) {
+        if (connection.isClosed()) {
+            return;
+        }
+        // 3.x has no negative acknowledgement. What a full queue refuses by its policy is counted
+        // as
+        // dropped there: closing would let one client that is away stop all publishers. What could
+        // not be stored is not acknowledged: the client sends it again when it is back.
+        boolean dropped = outcome == ReasonCode.QUOTA_EXCEEDED;
+        String fullDisk =
+                outcome == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
+                        ? broker.sessions().fullDisk()
+                        : null;
+        if (outcome.isError() && !failureLogged) {
+            failureLogged = true;
+            LOG.info(
+                    "client {} at {}: what it publishes can't be stored ({}); on this connection"
+                            + " that is not said again",
+                    client.id(),
+                    connection.address(),
+                    fullDisk == null ? outcome : fullDisk);
+        }
+        if (outcome.isError() && !client.isV5() && !dropped) {
+            connection.close(
+                    outcome,
+                    "message "
+                            + packetId
+                            + " could not be stored"
+                            + (fullDisk == null ? "" : ": " + fullDisk));
+            return;
+        }
+        ReasonCode reason = client.isV5() ? reasonFor(outcome) : ReasonCode.SUCCESS;
+        if (fullDisk != null && !Boolean.TRUE.equals(isBridge)) {
+            reason = ReasonCode.QUOTA_EXCEEDED;
+        }
+        if (qos == QoS.AT_LEAST_ONCE) {
+            // [MQTT-4.3.2-4] [MQTT3-4.3.2-2]
+            send(new Puback(packetId, reason, fullDisk, UserProperties.NONE));
+            return;
+        }
+        if (reason.isError() && session instanceof TransientLink link) {
+            link.refuse(packetId);
+        }
+        // [MQTT-4.3.3-8] [MQTT3-4.3.3-2]
+        send(new Pubrec(packetId, reason, fullDisk, UserProperties.NONE));
+    }
+
+    /**
+     * What is not stored in time is not acknowledged: the client sends it again when it is back.
+     */
+    @Override
+    public void overdue() {
+        String fullDisk = broker.sessions().fullDisk();
+        connection.close(
+                ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                "a message was not stored within mqtt.publishTimeout"
+                        + (fullDisk == null ? "" : ": " + fullDisk));
+    }
+
+    /** PUBACK and PUBREC have a reason code of their table [MQTT-3.4.2-1] [MQTT-3.5.2-1]. */
+    private static ReasonCode reasonFor(ReasonCode outcome) {
+        return switch (outcome) {
+            case SUCCESS,
+                    NO_MATCHING_SUBSCRIBERS,
+                    UNSPECIFIED_ERROR,
+                    IMPLEMENTATION_SPECIFIC_ERROR,
+                    NOT_AUTHORIZED,
+                    TOPIC_NAME_INVALID,
+                    PACKET_IDENTIFIER_IN_USE,
+                    QUOTA_EXCEEDED,
+                    PAYLOAD_FORMAT_INVALID ->
+                    outcome;
+            default -> ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
+        };
+    }
+
+    private void send(Packet packet) {
+        connection.write(packet);
+        quota.sent(packet);
+    }
+
+    public void ended() {
+        acks.clear();
+        if (throttle != null) {
+            throttle.stop();
+        }
+    }
+}

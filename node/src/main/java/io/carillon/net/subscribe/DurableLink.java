@@ -1,0 +1,227 @@
+package io.carillon.net.subscribe;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ReceiveQuota;
+import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.ReadGate;
+import io.carillon.session.DropRecord;
+import io.carillon.session.FailoverReplay;
+import io.carillon.session.QueueLimits;
+import io.carillon.session.SessionCommand;
+import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.SessionOwner;
+import io.carillon.shard.api.SessionState;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The way to a durable session: packets go to its shard, one batch per turn. */
+@OnEventLoop
+public final class DurableLink implements SessionLink, FailoverReplay.ToSession {
+    private final ClientConnection connection;
+    private final SessionOwner owner;
+    private final Client client;
+    private final ReceiveQuota quota;
+    private final ReceivePermission permission;
+    private final long unansweredBytesMax;
+
+    /** What another leader of the session would have to know; null where there is no other. */
+    private final @Nullable FailoverReplay replay;
+
+    private List<Packet> batch = new ArrayList<>();
+
+    /**
+     * The link of a client that was let in.
+     *
+     * @param sessionPresent whether the session is older than the connection
+     * @param receiveMaximum what the client said
+     */
+    public DurableLink(
+            ClientConnection connection,
+            Broker broker,
+            Client client,
+            ReceiveQuota quota,
+            boolean sessionPresent,
+            int receiveMaximum) {
+        this.connection = connection;
+        this.owner = broker.sessions();
+        this.client = client;
+        this.quota = quota;
+        this.permission = new ReceivePermission(broker.access(), client.identity());
+        QueueLimits limits = broker.limits().queue();
+        this.unansweredBytesMax = limits.bytesMax();
+        this.replay =
+                owner.leadersChange()
+                        ? new FailoverReplay(
+                                this,
+                                !sessionPresent,
+                                Math.min(receiveMaximum, limits.inflightMax()))
+                        : null;
+    }
+
+    /** A QoS 2 PUBLISH, or another packet that the session answers. */
+    public void fromClient(Packet packet) {
+        if (replay == null || replay.fromClient(packet)) {
+            forward(packet);
+        }
+    }
+
+    @Override
+    public void forward(Packet packet) {
+        batch.add(packet);
+    }
+
+    /** Packets of the session, in its order. */
+    public void fromSession(List<Packet> packets) {
+        for (Packet sent : packets) {
+            Packet packet = replay == null ? sent : replay.fromSession(sent);
+            if (packet == null) {
+                continue; // another leader begins with what the client has
+            }
+            if (packet instanceof Publish publish) {
+                publish(publish);
+            } else if (packet instanceof Pubrec refusal && isUntold(refusal)) {
+                String fullDisk = owner.fullDisk();
+                connection.close(
+                        refusal.reason(),
+                        "a QoS 2 message could not be stored"
+                                + (fullDisk == null ? "" : ": " + fullDisk));
+                return;
+            } else {
+                if (packet instanceof Suback answer) {
+                    SubscribeFlow.answered(connection, answer);
+                }
+                connection.write(packet instanceof Pubrec answer ? explained(answer) : packet);
+                quota.sent(packet);
+            }
+        }
+        turnEnded();
+    }
+
+    /** Says so if a disk without room is the reason. */
+    private Pubrec explained(Pubrec packet) {
+        String fullDisk =
+                packet.reason() == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
+                        ? owner.fullDisk()
+                        : null;
+        return fullDisk == null
+                ? packet
+                : new Pubrec(packet.packetId(), packet.reason(), fullDisk, UserProperties.NONE);
+    }
+
+    /** True for a refusal that 3.x can't carry: the client would take the message for stored. */
+    private boolean isUntold(Pubrec packet) {
+        return packet.reason().isError()
+                && packet.reason() != ReasonCode.QUOTA_EXCEEDED
+                && !client.isV5();
+    }
+
+    private void publish(Publish packet) {
+        boolean allowed = permission.includes(packet.message().topic());
+        if (allowed && connection.write(packet)) {
+            connection.publishSent();
+            return;
+        }
+        // Dropped, and done for the session as if it had been sent [MQTT-3.1.2-25].
+        connection.count(allowed ? NetCount.DROPPED_TOO_LARGE : NetCount.DROPPED_NOT_ALLOWED);
+        connection.decided(
+                packet.message().topic().name(),
+                packet.qos(),
+                allowed ? DropRecord.Reason.TOO_LARGE : DropRecord.Reason.NOT_ALLOWED);
+        switch (packet.qos()) {
+            case AT_MOST_ONCE -> {}
+            case AT_LEAST_ONCE ->
+                    fromClient(new Puback(packet.packetId(), ReasonCode.QUOTA_EXCEEDED));
+            case EXACTLY_ONCE ->
+                    fromClient(new Pubrec(packet.packetId(), ReasonCode.QUOTA_EXCEEDED));
+        }
+    }
+
+    /** SUBSCRIBE of the client. */
+    @Override
+    public void fromClient(SubscribeCommand command) {
+        if (replay != null) {
+            replay.fromClient(command);
+        }
+        subscribe(command);
+    }
+
+    @Override
+    public void subscribe(SubscribeCommand command) {
+        flushBatch();
+        send(command);
+    }
+
+    @Override
+    public void unsubscribe(Unsubscribe packet) {
+        fromClient(packet);
+    }
+
+    @Override
+    public void answer(Packet packet) {
+        fromClient(packet);
+    }
+
+    /** Another leader has the session, and knows what is durable of it. */
+    public void leaderChanged() {
+        batch.clear(); // what matters of it is told again
+        owner.leaderChangeSeen(client.id(), client.attachment());
+        if (replay != null) {
+            replay.leaderChanged();
+        }
+        turnEnded();
+    }
+
+    @Override
+    public @Nullable SessionState state(Message like) {
+        return null;
+    }
+
+    @Override
+    public void turnEnded() {
+        flushBatch();
+        if (replay != null) {
+            boolean tooMuch = replay.unansweredBytes() > unansweredBytesMax;
+            if (tooMuch) {
+                connection.gate().close(ReadGate.Reason.SUBSCRIBING);
+            } else if (connection.gate().isShutFor(ReadGate.Reason.SUBSCRIBING)) {
+                connection.gate().open(ReadGate.Reason.SUBSCRIBING);
+            }
+        }
+    }
+
+    private void flushBatch() {
+        if (!batch.isEmpty()) {
+            List<Packet> full = batch;
+            batch = new ArrayList<>();
+            send(new SessionCommand.Packets(full));
+        }
+    }
+
+    @Override
+    public void writable() {
+        send(SessionCommand.WRITABLE);
+    }
+
+    @Override
+    public void ended(boolean dropWill, long sessionExpirySeconds) {
+        flushBatch();
+        send(new SessionCommand.Detach(dropWill, sessionExpirySeconds));
+    }
+
+    private void send(SessionCommand command) {
+        owner.execute(client.id(), client.attachment(), command);
+    }
+}

@@ -1,0 +1,180 @@
+package io.carillon.net.subscribe;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Suback;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.loop.NetCount;
+import io.carillon.session.DropRecord;
+import io.carillon.session.ProtocolViolation;
+import io.carillon.session.SubscribeCommand;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks a SUBSCRIBE filter by filter: one that is refused does not spoil the others, unless it is
+ * none.
+ */
+@OnEventLoop
+public final class SubscribeFlow {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
+
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final Client client;
+    private final boolean isDurable;
+
+    /**
+     * Checks what a client asks for.
+     *
+     * @param isDurable whether its session may be older than this connection, and than the limits
+     */
+    public SubscribeFlow(
+            ClientConnection connection, Broker broker, Client client, boolean isDurable) {
+        this.connection = connection;
+        this.broker = broker;
+        this.client = client;
+        this.isDurable = isDurable;
+    }
+
+    /**
+     * What becomes of each filter.
+     *
+     * @throws ProtocolViolation if the packet as a whole is not allowed
+     */
+    public SubscribeCommand check(Subscribe packet) {
+        if (packet.identifier() != 0 && !broker.limits().subscriptionIdentifiers()) {
+            throw new ProtocolViolation(
+                    ReasonCode.SUBSCRIPTION_IDENTIFIERS_NOT_SUPPORTED,
+                    "SUBSCRIBE with a subscription identifier");
+        }
+        List<SubscribeCommand.Item> items =
+                packet.requests().stream()
+                        .map(each -> noted(each, check(each, packet.identifier())))
+                        .toList();
+        return new SubscribeCommand(packet.packetId(), items);
+    }
+
+    private SubscribeCommand.Item noted(Subscribe.Request request, SubscribeCommand.Item outcome) {
+        if (outcome instanceof SubscribeCommand.Refused) {
+            connection.decided(
+                    request.filter(),
+                    request.options().maximumQos(),
+                    DropRecord.Reason.SUBSCRIPTION_REFUSED);
+        }
+        return outcome;
+    }
+
+    private SubscribeCommand.Item check(Subscribe.Request request, int identifier) {
+        TopicFilter filter = filter(request.filter());
+        int levelsMax = broker.decoderLimits().topicLevelsMax();
+        if (filter.levels().length > levelsMax) {
+            return unsupported(
+                    ReasonCode.TOPIC_FILTER_INVALID,
+                    "a filter of more than " + levelsMax + " levels (mqtt.maxTopicLevels)");
+        }
+        int bytesMax = broker.decoderLimits().topicBytesMax();
+        if (!isDurable && !filter.fits(bytesMax)) { // else the session's shard decides
+            return unsupported(
+                    ReasonCode.TOPIC_FILTER_INVALID,
+                    "a filter of more than " + bytesMax + " bytes (mqtt.maxTopicBytes)");
+        }
+        SubscriptionOptions options = request.options();
+        if (filter.isShared() && options.noLocal()) {
+            // [MQTT-3.8.3-4]
+            throw new ProtocolViolation(
+                    ReasonCode.PROTOCOL_ERROR, "no local on the shared subscription " + filter);
+        }
+        if (filter.isShared() && !broker.limits().sharedSubscriptions()) {
+            return unsupported(
+                    ReasonCode.SHARED_SUBSCRIPTIONS_NOT_SUPPORTED,
+                    "shared subscriptions are switched off (mqtt.sharedSubscriptions)");
+        }
+        if (filter.hasWildcard() && !broker.limits().wildcardSubscriptions()) {
+            // [MQTT3-3.8.3-2]
+            return unsupported(
+                    ReasonCode.WILDCARD_SUBSCRIPTIONS_NOT_SUPPORTED,
+                    "wildcards are switched off (mqtt.wildcardSubscriptions)");
+        }
+        // Asking for more than the highest QoS is no error [MQTT-3.2.2-10].
+        QoS qos = allowed(filter, options.maximumQos().min(broker.limits().maximumQos()));
+        if (qos == null) {
+            connection.count(NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED);
+            LOG.info(
+                    "client {} at {} may not subscribe to {}{}",
+                    client.id(),
+                    connection.address(),
+                    filter,
+                    broker.access()
+                            .whySubscribe(client.identity(), filter, QoS.AT_MOST_ONCE)
+                            .inBrackets());
+            return new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED);
+        }
+        SubscriptionOptions granted =
+                new SubscriptionOptions(
+                        qos,
+                        options.noLocal(),
+                        options.retainAsPublished(),
+                        options.retainHandling());
+        return new SubscribeCommand.Granted(new Subscription(filter, granted, identifier));
+    }
+
+    /** [MQTT-4.13.1-1] [MQTT3-4.8.0-1] SUBACK refuses what is a filter and not accepted. */
+    private static TopicFilter filter(String text) {
+        try {
+            return TopicFilter.of(text);
+        } catch (InvalidTopic e) {
+            throw new ProtocolViolation(ReasonCode.PROTOCOL_ERROR, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Looks whether all of these are filters.
+     *
+     * @throws ProtocolViolation if one is none
+     */
+    public static void check(Unsubscribe packet) {
+        packet.filters().forEach(SubscribeFlow::filter);
+    }
+
+    private SubscribeCommand.Refused unsupported(ReasonCode reason, String cause) {
+        connection.count(NetCount.SUBSCRIPTIONS_NOT_SUPPORTED);
+        LOG.info("client {} at {} cannot subscribe: {}", client.id(), connection.address(), cause);
+        return new SubscribeCommand.Refused(reason);
+    }
+
+    /** The session has decided on the filters that were let through. */
+    static void answered(ClientConnection connection, Suback answer) {
+        if (answer.reasons().contains(ReasonCode.QUOTA_EXCEEDED)) {
+            LOG.info(
+                    "client {} at {} has as many subscriptions as it may"
+                            + " (mqtt.maxSubscriptionsPerClient; if its session is durable also"
+                            + " mqtt.sessions.maxBytes and maxBytesPerUser)",
+                    connection.clientId(),
+                    connection.address());
+        }
+    }
+
+    /**
+     * The highest QoS up to that one with which the client may subscribe; null if there is none.
+     */
+    private @Nullable QoS allowed(TopicFilter filter, QoS wanted) {
+        for (int level = wanted.level(); level >= 0; level--) {
+            if (broker.access().maySubscribe(client.identity(), filter, QoS.of(level))) {
+                return QoS.of(level);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,147 @@
+package io.carillon.net.subscribe;
+
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Pubcomp;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ConnectionInfo;
+import io.carillon.net.connection.NegotiatedOptions;
+import io.carillon.net.connection.ReceiveQuota;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.session.SubscribeCommand;
+import io.carillon.session.TransientSession;
+import io.carillon.shard.api.SessionState;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The way to a transient session: it is here. */
+@OnEventLoop
+public final class TransientLink implements SessionLink {
+    private static final int SUBSCRIPTIONS_TOLD_MAX = 1_000;
+
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final Client client;
+    private final ReceiveQuota quota;
+    private final TransientSubscriber subscriber;
+    private final TransientSession session;
+    private @Nullable TransientSubscriptions subscriptions;
+
+    public TransientLink(
+            ClientConnection connection,
+            Broker broker,
+            Client client,
+            NegotiatedOptions negotiated,
+            ReceiveQuota quota) {
+        this.connection = connection;
+        this.broker = broker;
+        this.client = client;
+        this.quota = quota;
+        this.subscriber =
+                new TransientSubscriber(
+                        connection,
+                        broker,
+                        client,
+                        negotiated.connect().properties().receiveMaximum());
+        this.session = subscriber.session();
+    }
+
+    @Override
+    public void fromClient(SubscribeCommand command) {
+        subscriptions().subscribe(command);
+    }
+
+    @Override
+    public void unsubscribe(Unsubscribe packet) {
+        subscriptions().unsubscribe(packet);
+    }
+
+    private TransientSubscriptions subscriptions() {
+        TransientSubscriptions current = subscriptions;
+        if (current == null) {
+            current = new TransientSubscriptions(connection, broker, subscriber);
+            subscriptions = current;
+        }
+        return current;
+    }
+
+    @Override
+    public void answer(Packet packet) {
+        switch (packet) {
+            case Puback puback -> session.puback(puback);
+            case Pubrec pubrec -> {
+                Pubrel pubrel = session.pubrec(pubrec);
+                if (pubrel != null) {
+                    connection.write(pubrel); // at once, so in their order [MQTT3-4.6.0-4]
+                }
+            }
+            case Pubcomp pubcomp -> session.pubcomp(pubcomp);
+            case Pubrel pubrel -> {
+                Pubcomp pubcomp = session.pubrel(pubrel);
+                connection.write(pubcomp);
+                quota.sent(pubcomp);
+            }
+            default -> throw new IllegalArgumentException(packet + " is no answer");
+        }
+        writable();
+    }
+
+    /** A QoS 2 PUBLISH has come; false if it is a repeat. */
+    public boolean receive(int packetId) {
+        return session.receive(packetId);
+    }
+
+    /** A QoS 2 PUBLISH is refused. */
+    public void refuse(int packetId) {
+        session.refuse(packetId);
+    }
+
+    /** Whether it has asked for messages that may not get lost on a connection that stands. */
+    public boolean isOwedMessages() {
+        return session.subscriptions().stream()
+                .anyMatch(each -> each.options().maximumQos() != QoS.AT_MOST_ONCE);
+    }
+
+    /** For operators. */
+    public ConnectionInfo.Transient describe(Predicate<Subscription> wanted) {
+        return new ConnectionInfo.Transient(
+                session.queueSize(),
+                session.subscriptions().stream()
+                        .filter(wanted)
+                        .limit(SUBSCRIPTIONS_TOLD_MAX)
+                        .toList(),
+                session.subscriptionCount());
+    }
+
+    @Override
+    public SessionState state(Message like) {
+        return subscriber.state(like);
+    }
+
+    @Override
+    public void turnEnded() {}
+
+    @Override
+    public void writable() {
+        subscriber.sendQueued();
+    }
+
+    @Override
+    public void ended(boolean dropWill, long sessionExpirySeconds) {
+        subscriber.ended();
+        broker.sessions()
+                .execute(
+                        client.id(),
+                        client.attachment(),
+                        new Detach(dropWill, sessionExpirySeconds));
+    }
+}

@@ -1,0 +1,319 @@
+package io.carillon.net.subscribe;
+
+import io.carillon.auth.Identity;
+import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.Client;
+import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.loop.LoopSubscriber;
+import io.carillon.net.loop.NetCount;
+import io.carillon.session.Delivery;
+import io.carillon.session.DropListener;
+import io.carillon.session.DropRecord;
+import io.carillon.session.QueueSize;
+import io.carillon.session.Share;
+import io.carillon.session.TransientSession;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.SessionState;
+import io.carillon.topic.Target;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transient session as the trie and its event loop see it: takes publications and sends them to
+ * the client as fast as that takes them.
+ */
+@OnEventLoop
+final class TransientSubscriber implements LoopSubscriber, DropListener {
+    private final ClientConnection connection;
+    private final Broker broker;
+    private final String clientId;
+    private final Identity identity;
+
+    /** Under these rules all subscriptions were checked that were made under them. */
+    private final long rules;
+
+    private @Nullable ReceivePermission permission;
+    private final TransientSession session;
+    private @Nullable RetainedFeed retained;
+    private volatile boolean online = true;
+
+    /** What this session's queue counts for in the memory of the loop. */
+    private long accountedBytes;
+
+    private int accountedInFlight;
+
+    TransientSubscriber(
+            ClientConnection connection, Broker broker, Client client, int receiveMaximum) {
+        this.connection = connection;
+        this.broker = broker;
+        this.clientId = client.id();
+        this.identity = client.identity();
+        this.rules = broker.access().generation();
+        this.session = new TransientSession(receiveMaximum, broker.limits().queue(), this);
+    }
+
+    TransientSession session() {
+        return session;
+    }
+
+    /** Looks up what is retained for new subscriptions. */
+    void addRetained(List<Subscription> subscriptions) {
+        if (subscriptions.isEmpty()) {
+            return;
+        }
+        RetainedFeed feed = retained;
+        if (feed == null) {
+            feed = new RetainedFeed(connection, broker.retained(), broker.routes(), this);
+            retained = feed;
+        }
+        subscriptions.forEach(feed::add);
+        feed.sendNext();
+    }
+
+    @Override
+    public int deliveryLoop() {
+        return connection.deliveryLoop().index();
+    }
+
+    @Override
+    public String clientId() {
+        return clientId;
+    }
+
+    @Override
+    public boolean online() {
+        return online;
+    }
+
+    @Override
+    public void deliver(Publication publication, Target target) {
+        try {
+            if (!online) {
+                passOn(publication.with(null), target.sharedFilter());
+                return;
+            }
+            DropListener.Cause drop =
+                    send(
+                            publication.message(),
+                            // [MQTT-3.8.4-8] [MQTT3-3.8.4-6]
+                            publication.qos().min(target.qos()),
+                            // [MQTT-3.3.1-12] [MQTT-3.3.1-13] [MQTT3-3.3.1-9]
+                            publication.retain() && target.retainAsPublished(),
+                            target.identifiers(),
+                            share(publication, target.sharedFilter()));
+            if (publication.retain() && retained != null) {
+                tell(retained, publication.message().topic(), drop);
+            }
+        } catch (RuntimeException e) {
+            connection.failed(e);
+        }
+    }
+
+    private static void tell(RetainedFeed feed, Topic topic, DropListener.@Nullable Cause drop) {
+        if (drop == null) {
+            feed.seen(topic);
+        } else if (drop == DropListener.Cause.SLOW_READER
+                || drop == DropListener.Cause.QUEUE_FULL) {
+            feed.missed(topic);
+        }
+    }
+
+    /**
+     * A retained message for a subscription.
+     *
+     * @param asNew true if it is new [MQTT3-3.3.1-8], false if the client has missed the message
+     */
+    void deliverRetained(Message message, QoS qos, Subscription subscription, boolean asNew) {
+        int identifier = subscription.identifier();
+        send(
+                message,
+                qos.min(subscription.options().maximumQos()),
+                asNew || subscription.options().retainAsPublished(),
+                identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier},
+                null);
+    }
+
+    /** Says why the message is dropped, or null. */
+    private DropListener.@Nullable Cause send(
+            Message message, QoS qos, boolean retain, int[] identifiers, @Nullable Share share) {
+        if (qos.acknowledged()) {
+            if (isMemoryFull()) {
+                dropped(message, qos, DropListener.Cause.QUEUE_FULL);
+                return DropListener.Cause.QUEUE_FULL;
+            }
+            session.add(new Delivery(message, qos, retain, identifiers, share));
+            sendWaiting();
+            return null;
+        }
+        // [MQTT-4.3.1-1] [MQTT3-4.3.1-1]
+        DropListener.Cause obstacle = obstacle(message, qos, retain, identifiers);
+        if (obstacle == null) {
+            connection.publishSent();
+        } else {
+            dropped(message, qos, obstacle);
+        }
+        return obstacle;
+    }
+
+    /**
+     * True while the clients of this loop hold too much: only who has nothing waiting gets more.
+     */
+    private boolean isMemoryFull() {
+        return connection.deliveryLoop().memory().queuesFull() && session.waiting() > 0;
+    }
+
+    /** Sends a QoS 0 message, or says why not. */
+    private DropListener.@Nullable Cause obstacle(
+            Message message, QoS qos, boolean retain, int[] identifiers) {
+        if (!mayGet(message.topic())) {
+            return DropListener.Cause.NOT_ALLOWED;
+        }
+        if (connection.out().takesNoMore()) {
+            return DropListener.Cause.SLOW_READER;
+        }
+        if (message.expiresAtMillis() != Message.NEVER
+                && message.expired(broker.clock().earliestMillis())) {
+            return DropListener.Cause.EXPIRED;
+        }
+        Publish packet = new Publish(message, qos, retain, false, 0, identifiers, 0);
+        return connection.write(packet) ? null : DropListener.Cause.TOO_LARGE;
+    }
+
+    /** Sends QoS 1 and 2 messages as far as the client and the channel take them. */
+    private void sendWaiting() {
+        while (session.waiting() > 0 && !connection.out().congested()) {
+            Publish next = session.next(broker.clock().earliestMillis());
+            if (next == null) {
+                break;
+            }
+            if (!mayGet(next.message().topic())) {
+                session.unsendable(next.packetId(), DropListener.Cause.NOT_ALLOWED);
+            } else if (connection.write(next)) {
+                connection.publishSent();
+            } else {
+                session.unsendable(next.packetId(), DropListener.Cause.TOO_LARGE);
+            }
+        }
+        account();
+    }
+
+    /** Who has subscribed under the rules in force may get what comes. */
+    private boolean mayGet(Topic topic) {
+        return broker.access().generation() == rules || permission().includes(topic);
+    }
+
+    private ReceivePermission permission() {
+        ReceivePermission current = permission;
+        if (current == null) {
+            current = new ReceivePermission(broker.access(), identity);
+            permission = current;
+        }
+        return current;
+    }
+
+    private void account() {
+        long waiting = session.waitingBytes();
+        connection.deliveryLoop().memory().queued(waiting - accountedBytes);
+        accountedBytes = waiting;
+        int inFlight = session.inFlight();
+        connection.deliveryLoop().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
+        accountedInFlight = inFlight;
+    }
+
+    /** How the session stands, and what that message would meet. */
+    SessionState state(Message like) {
+        return new SessionState(
+                this,
+                session.subscriptions(),
+                broker.limits().queue(),
+                new QueueSize(session.waiting(), session.waitingBytes(), session.inFlight()),
+                isMemoryFull() || session.isFullFor(like.bytes()),
+                session.isWindowFull(),
+                connection.out().takesNoMore(),
+                null,
+                false,
+                List.of());
+    }
+
+    /** True if the client is about to have what it was sent before. */
+    boolean hasRoom() {
+        return online
+                && !connection.out().congested()
+                && session.waiting() < RetainedFeed.WAITING_MAX;
+    }
+
+    boolean subscribed(String filter) {
+        return session.subscribed(filter);
+    }
+
+    List<Subscription> subscriptions() {
+        return session.subscriptions();
+    }
+
+    /** The client has acknowledged, or takes packets again. */
+    void sendQueued() {
+        sendWaiting();
+        if (retained != null) {
+            retained.sendNext();
+        }
+    }
+
+    @Override
+    public void dropped(Delivery delivery, DropListener.Cause cause) {
+        dropped(delivery.message(), delivery.qos(), cause);
+    }
+
+    private void dropped(Message message, QoS qos, DropListener.Cause cause) {
+        connection.decided(message.topic().name(), qos, DropRecord.Reason.of(cause));
+        connection.count(
+                switch (cause) {
+                    case QUEUE_FULL -> NetCount.DROPPED_QUEUE_FULL;
+                    case EXPIRED -> NetCount.DROPPED_EXPIRED;
+                    case TOO_LARGE -> NetCount.DROPPED_TOO_LARGE;
+                    case SLOW_READER -> NetCount.DROPPED_SLOW_READER;
+                    case NOT_ALLOWED -> NetCount.DROPPED_NOT_ALLOWED;
+                });
+    }
+
+    /** The connection is closed: others get what came through shared subscriptions. */
+    void ended() {
+        online = false;
+        for (Subscription subscription : session.subscriptions()) {
+            broker.topics().unsubscribe(this, subscription.filter());
+        }
+        for (Delivery delivery : session.leave()) {
+            Share share = delivery.share();
+            if (share != null) {
+                passOn(
+                        new Publication(
+                                delivery.message(),
+                                share.publishedQos(),
+                                share.publishedRetain(),
+                                share.publisherId()),
+                        share.filter());
+            }
+        }
+        account();
+    }
+
+    /** Another member gets what came through a shared subscription. */
+    private void passOn(Publication publication, @Nullable TopicFilter sharedFilter) {
+        if (sharedFilter != null) {
+            broker.router().redispatch(publication, sharedFilter, clientId, _ -> {});
+        }
+    }
+
+    private static @Nullable Share share(Publication publication, @Nullable TopicFilter filter) {
+        return filter == null
+                ? null
+                : new Share(
+                        filter, publication.qos(), publication.retain(), publication.publisherId());
+    }
+}

@@ -1,0 +1,74 @@
+package io.carillon.node;
+
+import io.carillon.bridge.BridgeHost;
+import io.carillon.bridge.Bridges;
+import io.carillon.config.CarillonConfig;
+import io.carillon.delivery.MessageRouter;
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.net.ConnectionFactory;
+import io.carillon.net.connection.ListenerInfo;
+import io.carillon.shard.SessionAdmin;
+import io.carillon.shard.api.Publication;
+import io.carillon.topic.TopicTrie;
+import io.netty.channel.ChannelHandler;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** The broker, as its bridges use it. */
+@AnyThread
+record BridgeHostAdapter(
+        ConnectionFactory connections, SessionAdmin sessions, TopicTrie trie, MessageRouter router)
+        implements BridgeHost {
+    /** No listener of the configuration can have that name. */
+    private static final ListenerInfo WITHIN =
+            new ListenerInfo(
+                    "$bridge",
+                    ListenerInfo.Transport.IN_PROCESS,
+                    ListenerInfo.ClientCertificates.NONE);
+
+    static BridgeHostAdapter of(CarillonConfig config, ConnectionFactory connections, Core core) {
+        return new BridgeHostAdapter(
+                connections.ofOwn(
+                        Limits.bridges(config),
+                        Limits.bridgedPackets(config),
+                        Bridges.access(config.bridges().values())),
+                core.shards().admin(),
+                core.trie(),
+                core.messages());
+    }
+
+    @Override
+    public ChannelHandler newConnection() {
+        return connections.newConnection(WITHIN);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> leads(String clientId) {
+        return sessions.led(sessions.shardOf(clientId)).handle((led, _) -> led != null);
+    }
+
+    @Override
+    public CompletableFuture<Set<String>> filters(String clientId) {
+        return sessions.describe(sessions.shardOf(clientId), List.of(clientId), _ -> true)
+                .thenApply(
+                        found ->
+                                found.stream()
+                                        .flatMap(session -> session.subscriptions().stream())
+                                        .map(subscription -> subscription.filter().text())
+                                        .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public void retain(Topic topic, String payload) {
+        Message message = Message.of(topic, payload.getBytes(StandardCharsets.UTF_8));
+        Publication publication = new Publication(message, QoS.AT_LEAST_ONCE, true, null);
+        // What can't be stored now is told again with the next change.
+        var _ = router.publish(publication, trie.match(topic), _ -> {});
+    }
+}

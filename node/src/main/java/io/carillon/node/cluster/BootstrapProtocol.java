@@ -1,0 +1,54 @@
+package io.carillon.node.cluster;
+
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.ownership.founding.Bootstrap;
+import io.carillon.cluster.ownership.founding.BootstrapCodec;
+import io.carillon.cluster.ownership.founding.BootstrapLoop;
+import io.carillon.cluster.ownership.founding.BootstrapStore;
+import io.carillon.loop.Loop;
+import io.carillon.node.cluster.members.OtherMembers;
+import io.carillon.node.cluster.messaging.LateBindings;
+import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.node.cluster.messaging.PeerMessageType;
+
+/** Connects the founding of a cluster, or the restart of a founded one, to the links. */
+final class BootstrapProtocol {
+    private BootstrapProtocol() {}
+
+    /**
+     * Hears what others say of the founding and tells them; to be started. On the cluster loop.
+     *
+     * @param hasData whether the node ran alone and stored something that no cluster has yet
+     */
+    static BootstrapLoop of(
+            CoreSettings settings,
+            BootstrapStore bootstrapRecord,
+            Loop loop,
+            LateBindings ends,
+            OtherMembers others,
+            boolean hasData) {
+        BootstrapLoop rounds =
+                new BootstrapLoop(
+                        new Bootstrap(
+                                settings.founding(),
+                                settings.placement(),
+                                bootstrapRecord,
+                                hasData),
+                        loop,
+                        status ->
+                                ends.sender()
+                                        .tellAll(
+                                                Delivery.LOSSY,
+                                                PeerMessageType.FOUNDING,
+                                                BootstrapCodec.encode(status)));
+        ends.dispatcher()
+                .on(
+                        PeerMessageType.FOUNDING,
+                        (_, body) ->
+                                rounds.hear(
+                                        BootstrapCodec.decode(PeerMessageDispatcher.copy(body))));
+        ends.dispatcher().onUp(_ -> rounds.reached());
+        others.onChange(() -> rounds.members(others.homes(settings.placement())));
+        return rounds;
+    }
+}

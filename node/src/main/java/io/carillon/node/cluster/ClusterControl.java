@@ -1,0 +1,213 @@
+package io.carillon.node.cluster;
+
+import com.google.rpc.Code;
+import io.carillon.admin.ClusterAdmin;
+import io.carillon.api.Refused;
+import io.carillon.api.between.NodeDescription;
+import io.carillon.api.between.ShardsDescription;
+import io.carillon.api.v1.MoveLeaderRequest;
+import io.carillon.api.v1.Node;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.ShardId;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.ownership.Ownership;
+import io.carillon.cluster.replication.raft.RaftLog;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.loop.Loop;
+import io.carillon.node.cluster.scaling.RequestFiles;
+import io.carillon.node.cluster.scaling.Scaling;
+import io.carillon.shard.api.ShardSize;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Steers a node of a cluster: asks and tells the cluster loop, and waits for it. */
+final class ClusterControl implements ClusterAdmin {
+    private static final long WAIT_SECONDS_MAX = 10;
+
+    private final String cluster;
+    private final ClusterCore core;
+    private final RaftLog<?> log;
+    private final Loop loop;
+    private final RequestFiles requests;
+    private final IntFunction<CompletableFuture<ShardSize>> sizes;
+
+    /**
+     * One that may be asked from now on.
+     *
+     * @param cluster the name of the cluster
+     * @param sizes how much there is in a shard that is led here
+     */
+    ClusterControl(
+            String cluster,
+            ClusterCore core,
+            RaftLog<?> log,
+            Loop loop,
+            RequestFiles requests,
+            IntFunction<CompletableFuture<ShardSize>> sizes) {
+        this.cluster = cluster;
+        this.core = core;
+        this.log = log;
+        this.loop = loop;
+        this.requests = requests;
+        this.sizes = sizes;
+    }
+
+    @Override
+    public void describe(NodeDescription.Builder description) throws Refused {
+        Members members = core.members();
+        description
+                .setCluster(cluster)
+                .setSize(members == null ? 0 : members.size())
+                .setHasMajority(members != null && members.hasMajority());
+        Node.Builder node = description.getNodeBuilder();
+        if (members != null) {
+            node.addAllDifferingSettings(members.settings().differences());
+        }
+        for (ReplicaStats each : log.replicas()) {
+            node.setShardsHeld(node.getShardsHeld() + 1);
+            if (each.role() == ReplicaStats.Role.LEADER) {
+                node.setShardsLed(node.getShardsLed() + 1);
+            }
+        }
+        onLoop(() -> describeIntentions(description));
+    }
+
+    /** What is to become of the node and the cluster. On the cluster loop. */
+    private void describeIntentions(NodeDescription.Builder description) {
+        Scaling scaling = core.scaling();
+        description.setReplicas(scaling == null ? 0 : scaling.wantedReplicas());
+        Node.State state = state(scaling);
+        if (state != null) {
+            description.getNodeBuilder().setState(state);
+        }
+    }
+
+    /** What people have made of the node; null if nothing. */
+    private Node.@Nullable State state(@Nullable Scaling scaling) {
+        if (scaling != null && scaling.isRetiring()) {
+            return Node.State.RETIRING;
+        }
+        return core.isDrained() ? Node.State.DRAINED : null;
+    }
+
+    @Override
+    public ShardsDescription shards() throws Refused {
+        ShardsDescription.Builder all = ShardsDescription.newBuilder();
+        core.leaders().all().forEach(each -> all.addShards(ShardFacts.of(each)));
+        for (ReplicaStats each : log.replicas()) {
+            all.addHeld(ShardFacts.of(each, await(sizes.apply(each.shard().number()))));
+        }
+        return all.build();
+    }
+
+    @Override
+    public void drain(int clientsPerSecond) throws Refused {
+        onLoop(() -> core.drainClients(clientsPerSecond));
+    }
+
+    @Override
+    public void resume() throws Refused {
+        onLoop(core::resume);
+    }
+
+    @Override
+    public void moveLeader(MoveLeaderRequest move) throws Refused {
+        int shard = move.getShard();
+        String to = move.getNode();
+        ShardId id = new ShardId(shard);
+        Ownership known = core.leaders().of(id);
+        if (known == null || !known.isLedBy(core.self())) {
+            throw refused("shard " + shard + " is not led by this node any more; ask again");
+        }
+        NodeId next = find(known.inSync(), to);
+        if (next == null) {
+            throw refused(
+                    "node "
+                            + to
+                            + " has no replica of shard "
+                            + shard
+                            + " that is in sync; these nodes have: "
+                            + known.inSync().stream().sorted().toList());
+        }
+        await(log.transfer(id, next));
+    }
+
+    @Override
+    public void retire(boolean undo) throws Refused {
+        write(() -> requests.leave(!undo));
+    }
+
+    @Override
+    public void remove(String name) throws Refused {
+        Members members = core.members();
+        Scaling scaling = core.scaling();
+        if (members == null || scaling == null || !members.hasMajority()) {
+            throw refused(
+                    "this node does not reach a majority of the cluster, so it can't tell who is"
+                            + " gone; ask one that does");
+        }
+        NodeId node = find(scaling.counted(), name);
+        if (node == null) {
+            throw new Refused(Code.NOT_FOUND, "the cluster counts no node " + name);
+        }
+        if (members.present().stream().anyMatch(peer -> peer.node().equals(node))) {
+            throw refused(
+                    "node "
+                            + name
+                            + " is there; stop it first, or retire it, so that it hands on what it"
+                            + " has");
+        }
+        write(() -> requests.addGone(Set.of(node)));
+    }
+
+    private static @Nullable NodeId find(Set<NodeId> nodes, String name) {
+        return nodes.stream().filter(node -> node.name().equals(name)).findAny().orElse(null);
+    }
+
+    private interface Writing {
+        void run() throws IOException;
+    }
+
+    /** Writes what is asked for where people do, and has it read at once. */
+    private void write(Writing request) throws Refused {
+        try {
+            request.run();
+        } catch (IOException e) {
+            throw new Refused(Code.INTERNAL, "the request can't be written down: " + e);
+        }
+        Scaling scaling = core.scaling();
+        if (scaling != null) {
+            loop.execute(scaling::inquire);
+        }
+    }
+
+    private void onLoop(Runnable task) throws Refused {
+        await(CompletableFuture.runAsync(task, loop));
+    }
+
+    private static <T> T await(CompletableFuture<T> result) throws Refused {
+        try {
+            return result.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            String message = e.getCause() == null ? null : e.getCause().getMessage();
+            throw refused(message == null ? e.toString() : message);
+        } catch (TimeoutException e) {
+            throw new Refused(
+                    Code.DEADLINE_EXCEEDED,
+                    "the node has not done it within " + WAIT_SECONDS_MAX + " s; look again");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Refused(Code.CANCELLED, "the call was ended");
+        }
+    }
+
+    private static Refused refused(String message) {
+        return new Refused(Code.FAILED_PRECONDITION, message);
+    }
+}

@@ -1,0 +1,281 @@
+package io.carillon.node.cluster;
+
+import static io.carillon.metrics.Metric.Kind.COUNTER;
+import static io.carillon.metrics.Metric.Kind.GAUGE;
+
+import io.carillon.cluster.interest.InterestStats;
+import io.carillon.cluster.link.PeerLinks;
+import io.carillon.cluster.link.peer.LinkStats;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.replication.raft.RaftLog;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.loop.AnyThread;
+import io.carillon.metrics.BrokerMetrics;
+import io.carillon.metrics.DurationTable;
+import io.carillon.metrics.MeterTable;
+import io.carillon.metrics.Metric;
+import io.carillon.metrics.Table;
+import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.ReplicaEvents;
+import io.carillon.node.cluster.messaging.RouteProtocol;
+import io.carillon.peers.publish.PublishDispatcher;
+import io.carillon.timing.Durations;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The numbers of a node as one of several: where each is read. A number is 0 until the part that
+ * counts it is there. Numbers are read where any thread may; what only the cluster loop knows is
+ * kept for reading once a second.
+ */
+@AnyThread
+public final class ClusterMetrics {
+    private final PeerLinks links;
+    private final RaftLog<?> log;
+    private final ReplicaEvents replicas;
+    private volatile @Nullable PublishDispatcher dispatcher;
+    private volatile @Nullable Members members;
+    private volatile @Nullable RouteProtocol routes;
+    private volatile @Nullable ReadinessMonitor monitor;
+
+    ClusterMetrics(CoreHost host) {
+        this.links = host.links();
+        this.log = host.log();
+        this.replicas = host.ends().replicas();
+    }
+
+    void serve(PublishDispatcher ways) {
+        dispatcher = ways;
+    }
+
+    void joined(Members others, RouteProtocol protocol) {
+        members = others;
+        routes = protocol;
+    }
+
+    void looked(ReadinessMonitor look) {
+        monitor = look;
+    }
+
+    /** Adds the numbers of which there is one. */
+    public void count(BrokerMetrics.Builder metrics) {
+        metrics.read(Metric.CLUSTER_NODES, ofMembers(each -> each.present().size()))
+                .read(Metric.CLUSTER_NODES_EXPECTED, ofMembers(Members::size))
+                .read(Metric.CLUSTER_MAJORITY, ofMembers(each -> each.hasMajority() ? 1 : 0))
+                .read(Metric.CLUSTER_READY, this::ready)
+                .read(Metric.CLUSTER_REFUSALS, links::refusals)
+                .read(Metric.SHARDS_HELD, () -> log.replicas().size())
+                .read(Metric.SHARDS_LED, this::led)
+                .read(Metric.ELECTIONS_WON, replicas::electionsWon)
+                .read(Metric.FILLS, log::fills)
+                .read(Metric.FILL_BYTES, log::fillBytes)
+                .read(Metric.DIVERGED, log::diverged)
+                .read(
+                        Metric.FORWARD_UNANSWERED_BYTES,
+                        ofDispatch(PublishDispatcher::unansweredBytes))
+                .read(Metric.FORWARD_RESENT, ofDispatch(PublishDispatcher::sentAgain))
+                .read(Metric.DROPPED_NO_LEADER, ofDispatch(PublishDispatcher::dropped))
+                .read(Metric.ROUTES_HERE, ofRoutes(InterestStats::announcedStrings))
+                .read(Metric.ROUTES_ELSEWHERE, ofRoutes(InterestStats::knownStrings))
+                .read(Metric.ROUTES_BYTES, ofRoutes(InterestStats::tableBytes))
+                .read(Metric.ROUTES_INCOMPLETE, ofRoutes(InterestStats::incompleteOwners))
+                .read(Metric.ROUTE_CHANGES_TOLD, ofRoutes(InterestStats::changesAnnounced))
+                .read(Metric.ROUTE_CHANGES_HEARD, ofRoutes(InterestStats::changesApplied))
+                .read(Metric.ROUTE_REPAIRS, ofRoutes(InterestStats::repairs))
+                .read(Metric.ROUTE_TIMEOUTS, ofRoutes(InterestStats::barrierTimeouts));
+    }
+
+    /** The numbers of which there is one for each peer, or for each shard. */
+    public List<Table> tables() {
+        return tables(this::linksByPeer, this::replicasByShard);
+    }
+
+    /** The same of any source. */
+    public static List<Table> tables(
+            Supplier<Map<String, LinkStats>> peers, Supplier<Map<String, ReplicaStats>> shards) {
+        return List.of(peers(peers), roundTrips(peers), shards(shards));
+    }
+
+    private static DurationTable roundTrips(Supplier<Map<String, LinkStats>> source) {
+        return new DurationTable(
+                "peer.round.trip.seconds",
+                "How long a heartbeat takes to the peer and back",
+                "peer",
+                () -> {
+                    Map<String, List<Durations>> rows = new TreeMap<>();
+                    source.get()
+                            .forEach((peer, link) -> rows.put(peer, List.of(link.roundTrips())));
+                    return rows;
+                });
+    }
+
+    private static MeterTable<LinkStats> peers(Supplier<Map<String, LinkStats>> source) {
+        return new MeterTable<>("peer", source)
+                .with(
+                        GAUGE,
+                        "peer.up",
+                        "1 while messages reach the peer",
+                        each -> each.up() ? 1 : 0)
+                .with(
+                        COUNTER,
+                        "peer.bytes",
+                        "direction",
+                        "sent",
+                        "Bytes between nodes, before TLS and HTTP/2",
+                        LinkStats::bytesOut)
+                .with(
+                        COUNTER,
+                        "peer.bytes",
+                        "direction",
+                        "received",
+                        "Bytes between nodes, before TLS and HTTP/2",
+                        LinkStats::bytesIn)
+                .with(
+                        COUNTER,
+                        "peer.messages",
+                        "direction",
+                        "sent",
+                        "Messages between nodes",
+                        LinkStats::messagesOut)
+                .with(
+                        COUNTER,
+                        "peer.messages",
+                        "direction",
+                        "received",
+                        "Messages between nodes",
+                        LinkStats::messagesIn)
+                .with(
+                        COUNTER,
+                        "peer.frames",
+                        "Frames with messages sent to the peer",
+                        LinkStats::framesOut)
+                .with(
+                        GAUGE,
+                        "peer.queue.bytes",
+                        "kind",
+                        "kept",
+                        "Bytes that wait for the peer: kept until it has them, or not sent yet",
+                        LinkStats::keptBytes)
+                .with(
+                        GAUGE,
+                        "peer.queue.bytes",
+                        "kind",
+                        "lossy",
+                        "Bytes that wait for the peer: kept until it has them, or not sent yet",
+                        LinkStats::waitingBytes)
+                .with(COUNTER, "peer.connects", "Times the link came up", LinkStats::connects)
+                .with(
+                        COUNTER,
+                        "peer.resent",
+                        "Messages sent again after the link came up again",
+                        LinkStats::resent)
+                .with(
+                        COUNTER,
+                        "peer.dropped",
+                        "QoS 0 and other lossy messages that were not sent to the peer",
+                        LinkStats::droppedLossy)
+                .with(
+                        COUNTER,
+                        "peer.refused",
+                        "Messages refused as too much waits for the peer",
+                        LinkStats::refusedKept)
+                .with(
+                        COUNTER,
+                        "peer.oversized",
+                        "Messages put aside as the peer, of an earlier release, takes none so"
+                                + " large",
+                        LinkStats::tooLarge)
+                .with(
+                        COUNTER,
+                        "peer.calls.failed",
+                        "Questions that the peer did not answer",
+                        LinkStats::callsFailed);
+    }
+
+    private static MeterTable<ReplicaStats> shards(Supplier<Map<String, ReplicaStats>> source) {
+        return new MeterTable<>("shard", source)
+                .with(
+                        GAUGE,
+                        "shard.leader",
+                        "1 if this node leads the shard, 0 if it follows",
+                        each -> each.role() == ReplicaStats.Role.LEADER ? 1 : 0)
+                .with(
+                        GAUGE,
+                        "shard.generation",
+                        "Grows with other voters",
+                        ReplicaStats::generation)
+                .with(GAUGE, "shard.term", "Grows with each election", ReplicaStats::term)
+                .with(
+                        GAUGE,
+                        "shard.log.entries",
+                        "Entries that the log of the shard has here",
+                        each -> each.lastIndex() + 1 - each.firstIndex())
+                .with(
+                        GAUGE,
+                        "shard.commit.lag.entries",
+                        "Entries not known to be on a majority of disks",
+                        each -> Math.max(0, each.lastIndex() - each.commitIndex()))
+                .with(
+                        GAUGE,
+                        "shard.apply.lag.entries",
+                        "Committed entries that are not in this node's state",
+                        each -> Math.max(0, each.commitIndex() - each.appliedIndex()))
+                .with(
+                        GAUGE,
+                        "shard.filling",
+                        "1 while the replica is filled by the leader",
+                        each -> each.filling() ? 1 : 0)
+                .with(
+                        COUNTER,
+                        "shard.comparisons",
+                        "Times all copies of the shard were compared and were the same",
+                        ReplicaStats::comparisons);
+    }
+
+    private Map<String, LinkStats> linksByPeer() {
+        Map<String, LinkStats> rows = new TreeMap<>();
+        links.stats().forEach((peer, stats) -> rows.put(peer.name(), stats));
+        return rows;
+    }
+
+    private Map<String, ReplicaStats> replicasByShard() {
+        Map<String, ReplicaStats> rows = new TreeMap<>();
+        log.replicas().forEach(stats -> rows.put(Integer.toString(stats.shard().number()), stats));
+        return rows;
+    }
+
+    private long led() {
+        return log.replicas().stream()
+                .filter(each -> each.role() == ReplicaStats.Role.LEADER)
+                .count();
+    }
+
+    private long ready() {
+        ReadinessMonitor look = monitor;
+        return look != null && look.isReady() ? 1 : 0;
+    }
+
+    private LongSupplier ofMembers(ToLongFunction<Members> number) {
+        return () -> of(members, number);
+    }
+
+    private LongSupplier ofDispatch(ToLongFunction<PublishDispatcher> number) {
+        return () -> of(dispatcher, number);
+    }
+
+    private LongSupplier ofRoutes(ToLongFunction<InterestStats> number) {
+        return () -> {
+            RouteProtocol protocol = routes;
+            return of(protocol == null ? null : protocol.stats(), number);
+        };
+    }
+
+    private static <T> long of(@Nullable T part, ToLongFunction<T> number) {
+        return part == null ? 0 : number.applyAsLong(part);
+    }
+}

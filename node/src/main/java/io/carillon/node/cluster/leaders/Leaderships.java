@@ -1,0 +1,49 @@
+package io.carillon.node.cluster.leaders;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.ownership.LeadershipAnnouncer;
+import io.carillon.cluster.ownership.OwnershipBytes;
+import io.carillon.loop.Loop;
+import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.node.cluster.messaging.PeerMessageType;
+import io.carillon.node.cluster.messaging.PeerSender;
+import java.nio.ByteBuffer;
+
+/**
+ * The parts that track the leaders of shards: what this node hears of it and says of its own. On
+ * the cluster loop.
+ */
+public record Leaderships(
+        Leaders leaders,
+        LeaderTable leaderTable,
+        OwnershipMap said,
+        LeadershipAnnouncer announcer) {
+
+    public static Leaderships of(NodeId self, int shards, Loop loop, PeerSender sender) {
+        Leaders leaders = new Leaders(loop, shards);
+        OwnershipMap said =
+                new OwnershipMap(
+                        loop,
+                        each ->
+                                sender.tellAll(
+                                        Delivery.KEPT,
+                                        PeerMessageType.LEADERS,
+                                        OwnershipBytes.encode(each)));
+        return new Leaderships(
+                leaders,
+                new LeaderTable(leaders, shards),
+                said,
+                new LeadershipAnnouncer(self, leaders, said, loop));
+    }
+
+    public void register(PeerMessageDispatcher dispatcher) {
+        dispatcher.onUp(_ -> said.repeat());
+        dispatcher.on(PeerMessageType.LEADERS, (_, body) -> hear(body));
+    }
+
+    private void hear(ByteBuffer body) {
+        said.heard(OwnershipBytes.decode(PeerMessageDispatcher.copy(body)));
+    }
+}

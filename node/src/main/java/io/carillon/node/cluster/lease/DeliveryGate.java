@@ -1,0 +1,81 @@
+package io.carillon.node.cluster.lease;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.lease.Lease;
+import io.carillon.loop.Loop;
+import io.carillon.peers.publish.Gate;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets what other nodes publish through to the connections of this one while it holds its lease.
+ * Else clients may have been let in elsewhere, and their former connections here are told nothing
+ * until they are known: what comes waits, in its order. On the cluster loop.
+ */
+public final class DeliveryGate implements Gate {
+    private static final int OVERHEAD_BYTES = 256;
+
+    private final Loop loop;
+    private final long bytesMax;
+    private final Queue<Held> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+    private @Nullable Lease lease;
+
+    private record Held(NodeId from, Runnable task, int bytes) {}
+
+    /**
+     * Lets nothing through before {@link #setLease}.
+     *
+     * @param bytesMax what may wait; more is refused
+     */
+    public DeliveryGate(Loop loop, long bytesMax) {
+        this.loop = loop;
+        this.bytesMax = bytesMax;
+    }
+
+    /** Goes by that lease from now on. */
+    public void setLease(Lease granted) {
+        lease = granted;
+    }
+
+    /** The lease is about to be held again, and nobody has been told of a subscription since. */
+    public void open() {
+        loop.assertInside();
+        waitingBytes = 0;
+        while (!waiting.isEmpty()) {
+            waiting.remove().task().run();
+        }
+    }
+
+    /**
+     * The node had given this one up, or is given up: what it sent before is answered without this
+     * node, and whoever has subscribed since did not ask for it.
+     */
+    public void forget(NodeId node) {
+        loop.assertInside();
+        for (Held each : waiting) {
+            waitingBytes -= each.from().equals(node) ? each.bytes() : 0;
+        }
+        waiting.removeIf(each -> each.from().equals(node));
+    }
+
+    @Override
+    public void pass(NodeId from, int messageBytes, Runnable task, Runnable refused) {
+        loop.assertInside();
+        int bytes = OVERHEAD_BYTES + messageBytes;
+        if (waiting.isEmpty() && isHeld()) {
+            task.run();
+        } else if (waitingBytes + bytes <= bytesMax) {
+            waiting.add(new Held(from, task, bytes));
+            waitingBytes += bytes;
+        } else {
+            refused.run();
+        }
+    }
+
+    private boolean isHeld() {
+        Lease granted = lease;
+        return granted != null && granted.isHeld();
+    }
+}

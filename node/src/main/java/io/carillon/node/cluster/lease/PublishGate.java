@@ -1,0 +1,164 @@
+package io.carillon.node.cluster.lease;
+
+import static io.carillon.mqtt.packet.ReasonCode.USE_ANOTHER_SERVER;
+
+import io.carillon.cluster.lease.Lease;
+import io.carillon.delivery.MessageRouter;
+import io.carillon.delivery.Router;
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.SharedSelection;
+import io.carillon.topic.Match;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets through what is published here while this node holds its lease: then it knows all
+ * subscriptions that were answered anywhere. Else what somebody waits for is held back, in its
+ * order, and is matched when it goes, unless that stands no more by then; what nobody waits for
+ * goes by what is known.
+ */
+@AnyThread
+public final class PublishGate implements ShardRouter, MessageRouter {
+    private static final int OVERHEAD_BYTES = 256;
+
+    private final Loop loop;
+    private final Router router;
+    private final long bytesMax;
+    private volatile @Nullable Lease lease;
+
+    /** Those that are held or on their way to it: nothing overtakes them. */
+    private final AtomicInteger behind = new AtomicInteger();
+
+    // On the loop.
+    private final Queue<Held> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+
+    private record Held(Runnable task, Receipt receipt, int bytes) {}
+
+    /**
+     * Lets nothing through before {@link #setLease}.
+     *
+     * @param bytesMax what may wait; more is refused
+     */
+    public PublishGate(Loop loop, Router router, long bytesMax) {
+        this.loop = loop;
+        this.bytesMax = bytesMax;
+        this.router = router;
+    }
+
+    /** Goes by that lease from now on. */
+    public void setLease(Lease granted) {
+        lease = granted;
+    }
+
+    /** The lease may be held again. On the cluster loop. */
+    public void look() {
+        loop.assertInside();
+        while (!waiting.isEmpty() && isHeld()) {
+            Held first = waiting.remove();
+            waitingBytes -= first.bytes();
+            // Else it may have been published elsewhere since, by another leader or over a newer
+            // connection: nobody gets it from here.
+            boolean stands = first.receipt().isCurrent();
+            pass(stands ? first.task() : () -> first.receipt().done(USE_ANOTHER_SERVER));
+        }
+    }
+
+    @Override
+    public @Nullable ReasonCode publish(
+            Publication publication, Match match, @Nullable Receipt receipt) {
+        if (receipt == null || isFree()) {
+            return router.publish(publication, match, receipt);
+        }
+        hold(publication, () -> router.publish(publication, receipt), receipt);
+        return null;
+    }
+
+    @Override
+    public void publish(Publication publication, Receipt receipt) {
+        publish(publication, SharedSelection.NONE, receipt);
+    }
+
+    /** By what is known: a shared subscription that is not is chosen for when it goes. */
+    @Override
+    public SharedSelection choose(Topic topic) {
+        return router.choose(topic);
+    }
+
+    @Override
+    public SharedSelection choose(TopicFilter sharedFilter) {
+        return router.choose(sharedFilter);
+    }
+
+    @Override
+    public void give(Publication publication, SharedSelection selection, Receipt receipt) {
+        router.give(publication, selection, receipt);
+    }
+
+    @Override
+    public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
+        if (isFree()) {
+            router.publish(publication, selection, receipt);
+        } else {
+            hold(publication, () -> router.publish(publication, selection, receipt), receipt);
+        }
+    }
+
+    @Override
+    public void redispatch(
+            Publication publication,
+            TopicFilter sharedFilter,
+            String leavingClientId,
+            Receipt receipt) {
+        if (isFree()) {
+            router.redispatch(publication, sharedFilter, leavingClientId, receipt);
+        } else {
+            hold(
+                    publication,
+                    () -> router.redispatch(publication, sharedFilter, leavingClientId, receipt),
+                    receipt);
+        }
+    }
+
+    private boolean isFree() {
+        return behind.get() == 0 && isHeld();
+    }
+
+    private boolean isHeld() {
+        Lease granted = lease;
+        return granted != null && granted.isHeld();
+    }
+
+    private void hold(Publication publication, Runnable task, Receipt receipt) {
+        behind.incrementAndGet();
+        int bytes = OVERHEAD_BYTES + publication.message().bytes();
+        loop.execute(
+                () -> {
+                    if (waiting.isEmpty() && isHeld()) {
+                        pass(task);
+                    } else if (waitingBytes + bytes <= bytesMax) {
+                        waiting.add(new Held(task, receipt, bytes));
+                        waitingBytes += bytes;
+                    } else {
+                        pass(() -> receipt.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR));
+                    }
+                });
+    }
+
+    private void pass(Runnable task) {
+        try {
+            task.run();
+        } finally {
+            behind.decrementAndGet();
+        }
+    }
+}

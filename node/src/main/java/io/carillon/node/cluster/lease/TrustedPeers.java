@@ -1,0 +1,73 @@
+package io.carillon.node.cluster.lease;
+
+import io.carillon.cluster.Incarnation;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.lease.PeerStatus;
+import io.carillon.cluster.lease.View;
+import io.carillon.cluster.link.PeerLinks;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.membership.Peer;
+import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.node.cluster.messaging.RouteProtocol;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The peers that this node counts on: members to which there is a link, and which have said what is
+ * wanted there. On the cluster loop.
+ */
+final class TrustedPeers implements PeerStatus {
+    private final Members members;
+    private final PeerLinks links;
+    private final RouteProtocol wants;
+    private final Runnable doubt;
+    private final Map<NodeId, Incarnation> up = new HashMap<>();
+
+    /**
+     * @param doubt run when others may have given this node up
+     */
+    TrustedPeers(
+            Members members,
+            PeerLinks links,
+            RouteProtocol wants,
+            PeerMessageDispatcher dispatcher,
+            Runnable doubt) {
+        this.members = members;
+        this.links = links;
+        this.wants = wants;
+        this.doubt = doubt;
+        dispatcher.onUp(up::put);
+        dispatcher.onDown(up::remove);
+    }
+
+    @Override
+    public View view() {
+        Map<NodeId, Incarnation> nodes = new HashMap<>();
+        for (Peer each : members.present()) {
+            if (each.node().equals(members.self()) || isMet(each)) {
+                nodes.put(each.node(), each.incarnation());
+            }
+        }
+        return new View(nodes, members.size());
+    }
+
+    private boolean isMet(Peer peer) {
+        return peer.incarnation().equals(up.get(peer.node())) && wants.isMet(peer.node());
+    }
+
+    @Override
+    public boolean isLevel(NodeId node) {
+        return wants.isLevel(node);
+    }
+
+    @Override
+    public void lapsed() {
+        wants.askAnew();
+        doubt.run();
+    }
+
+    @Override
+    public void changed() {
+        links.beatNow();
+    }
+}

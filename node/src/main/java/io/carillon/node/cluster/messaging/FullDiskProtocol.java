@@ -1,0 +1,97 @@
+package io.carillon.node.cluster.messaging;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.ownership.Ownership;
+import io.carillon.loop.Loop;
+import io.carillon.shard.Shards;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells other nodes when this one's disk is nearly full. A follower writes what its leader sends:
+ * so a shard that is led here does not grow while one of its copies has no room. On the cluster
+ * loop.
+ */
+public final class FullDiskProtocol {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+    private static final long LOOK_MILLIS = 1_000;
+    private static final byte[] FULL = {1};
+    private static final byte[] HAS_ROOM = {0};
+
+    private final Loop loop;
+    private final PeerSender sender;
+    private final Leaders leaders;
+    private final Shards shards;
+    private final Set<NodeId> full = new HashSet<>();
+    private boolean saidFull;
+
+    private FullDiskProtocol(Loop loop, PeerSender sender, Leaders leaders, Shards shards) {
+        this.loop = loop;
+        this.sender = sender;
+        this.leaders = leaders;
+        this.shards = shards;
+    }
+
+    /** Begins to look and to listen. */
+    public static void start(
+            Loop loop,
+            PeerSender sender,
+            PeerMessageDispatcher dispatcher,
+            Leaders leaders,
+            Shards shards) {
+        FullDiskProtocol protocol = new FullDiskProtocol(loop, sender, leaders, shards);
+        dispatcher.on(PeerMessageType.DISK, protocol::hear);
+        dispatcher.onUp(protocol::up);
+        dispatcher.onDown(protocol.full::remove);
+        protocol.look();
+    }
+
+    private void look() {
+        loop.schedule(LOOK_MILLIS, this::look);
+        boolean isFull = !shards.diskSpace().hasRoom();
+        if (isFull != saidFull) {
+            saidFull = isFull;
+            sender.tellAll(Delivery.KEPT, PeerMessageType.DISK, isFull ? FULL : HAS_ROOM);
+        }
+        shards.diskSpace()
+                .stopGrowth(heldBy(full, leaders.all()), full.stream().map(NodeId::name).toList());
+    }
+
+    private void up(NodeId node) {
+        if (saidFull) {
+            sender.offer(node, Delivery.KEPT, PeerMessageType.DISK, FULL);
+        }
+    }
+
+    private void hear(NodeId from, ByteBuffer body) {
+        boolean isFull = body.hasRemaining() && body.get() != 0;
+        if (isFull && full.add(from)) {
+            LOG.warn(
+                    "the disk of node {} is nearly full (storage.diskFreeMin): shards that have a"
+                            + " copy there store no more messages until it has room",
+                    from);
+        } else if (!isFull && full.remove(from)) {
+            LOG.info("the disk of node {} has room again", from);
+        }
+    }
+
+    /** The shards of which one of the nodes has a copy. */
+    static BitSet heldBy(Set<NodeId> nodes, Collection<Ownership> shards) {
+        BitSet held = new BitSet();
+        if (!nodes.isEmpty()) {
+            for (Ownership shard : shards) {
+                if (nodes.stream().anyMatch(shard::isHeldBy)) {
+                    held.set(shard.shard().number());
+                }
+            }
+        }
+        return held;
+    }
+}

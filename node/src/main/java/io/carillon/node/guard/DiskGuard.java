@@ -1,0 +1,112 @@
+package io.carillon.node.guard;
+
+import io.carillon.metrics.Readiness;
+import io.carillon.node.deployment.StartException;
+import io.carillon.shard.Shards;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the free space of the data directory's disk and stops queues and retained messages from
+ * growing before it is full: a store that hit a full disk serves nothing until the node is
+ * restarted.
+ */
+public final class DiskGuard implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
+    private static final long INTERVAL_MILLIS = 1_000;
+
+    private final Path dataDir;
+    private final FileStore disk;
+    private final long freeBytesMin;
+    private final Shards shards;
+    private final Readiness readiness;
+    private final ScheduledFuture<?> checks;
+    private boolean low;
+
+    private DiskGuard(
+            Path dataDir,
+            long freeBytesMin,
+            Shards shards,
+            Readiness readiness,
+            ScheduledExecutorService timer)
+            throws IOException {
+        this.dataDir = dataDir.toAbsolutePath().normalize();
+        this.disk = Files.getFileStore(dataDir);
+        this.freeBytesMin = freeBytesMin;
+        this.shards = shards;
+        this.readiness = readiness;
+        this.checks =
+                timer.scheduleAtFixedRate(this::check, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Starts watching.
+     *
+     * @param readiness told of a disk without room: the node stays ready, since any other one
+     *     refuses the same messages, and clients that read make room
+     * @throws StartException if the disk of the directory can't be asked
+     */
+    public static DiskGuard start(
+            Path dataDir,
+            long freeBytesMin,
+            Shards shards,
+            Readiness readiness,
+            ScheduledExecutorService timer)
+            throws StartException {
+        try {
+            return new DiskGuard(dataDir, freeBytesMin, shards, readiness, timer);
+        } catch (IOException e) {
+            throw new StartException("the disk of " + dataDir + " can't be asked: " + e);
+        }
+    }
+
+    private void check() {
+        long free;
+        try {
+            free = disk.getUsableSpace();
+        } catch (IOException e) {
+            LOG.warn("the free space of the disk is unknown: {}", e.toString());
+            return;
+        }
+        boolean nowLow = free < freeBytesMin;
+        boolean changed = nowLow != low;
+        low = nowLow;
+        if (changed) {
+            shards.diskSpace().allowGrowth(!nowLow);
+        }
+        String full = nowLow ? describe(free) : shards.fullDisk();
+        readiness.warn("disk", full == null ? null : "messages can't be stored: " + full);
+        if (changed && nowLow) {
+            LOG.error(
+                    "{}: messages that would have to be stored are refused until there is more, and"
+                            + " those of exactly-once publishers wait; see what takes it by"
+                            + " carillonctl session list --sort bytes and carillonctl retained list"
+                            + " --sort bytes",
+                    full);
+        } else if (changed) {
+            LOG.info("the disk of {} has {} free bytes again: messages are stored", dataDir, free);
+        }
+    }
+
+    private String describe(long free) {
+        return "the disk of "
+                + dataDir
+                + " has "
+                + (free >> 20)
+                + " MiB free, less than storage.diskFreeMin ("
+                + (freeBytesMin >> 20)
+                + " MiB)";
+    }
+
+    @Override
+    public void close() {
+        checks.cancel(false);
+    }
+}

@@ -1,0 +1,135 @@
+package io.carillon.node.guard;
+
+import io.carillon.net.loop.EventLoopDeliveries;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Relieves a node that has more to do than it can: new clients are refused as long as it is
+ * overloaded, and if that does not help publishers are not read from. Those that are connected keep
+ * their connections, and get what is on its way.
+ *
+ * <p>It takes three seconds in a row to begin, three more until publishers pause, and three in
+ * which both measures are well below their limits to end.
+ */
+public final class OverloadGuard implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
+    private static final long INTERVAL_MILLIS = 1_000;
+    private static final int REFUSING_AFTER = 3;
+    private static final int PAUSING_AFTER = 6;
+    private static final int OVER_AFTER = 3;
+
+    /** What the node does about it. */
+    public enum Relief {
+        NONE(0),
+        REFUSING_CLIENTS(1),
+        PAUSING_PUBLISHERS(2);
+
+        /** As the metric shows it. */
+        public final int value;
+
+        Relief(int value) {
+            this.value = value;
+        }
+    }
+
+    private final long delayMillisMax;
+    private final int heapPercentMax;
+    private final LongSupplier loopDelayNanos;
+    private final IntSupplier heapPercent;
+    private final EventLoopDeliveries deliveryLoops;
+    private int strained;
+    private int calm;
+    private volatile Relief relief = Relief.NONE;
+    private @Nullable ScheduledFuture<?> checks;
+
+    public OverloadGuard(
+            long delayMillisMax,
+            int heapPercentMax,
+            LongSupplier loopDelayNanos,
+            IntSupplier heapPercent,
+            EventLoopDeliveries deliveryLoops) {
+        this.delayMillisMax = delayMillisMax;
+        this.heapPercentMax = heapPercentMax;
+        this.loopDelayNanos = loopDelayNanos;
+        this.heapPercent = heapPercent;
+        this.deliveryLoops = deliveryLoops;
+    }
+
+    /** Looks once a second. */
+    public OverloadGuard start(ScheduledExecutorService timer) {
+        checks =
+                timer.scheduleWithFixedDelay(
+                        this::check, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        return this;
+    }
+
+    public Relief relief() {
+        return relief;
+    }
+
+    void check() {
+        long delayMillis = TimeUnit.NANOSECONDS.toMillis(loopDelayNanos.getAsLong());
+        int heap = heapPercent.getAsInt();
+        if (isOver(delayMillis, delayMillisMax) || isOver(heap, heapPercentMax)) {
+            strained++;
+            calm = 0;
+        } else {
+            strained = 0;
+            // What was over a limit has to come down by a tenth of it before that counts.
+            boolean well =
+                    !isOver(delayMillis * 10, delayMillisMax * 9)
+                            && !isOver(heap * 10L, heapPercentMax * 9L);
+            calm = well ? calm + 1 : 0;
+        }
+        Relief next = relief;
+        if (strained >= PAUSING_AFTER) {
+            next = Relief.PAUSING_PUBLISHERS;
+        } else if (strained >= REFUSING_AFTER && relief == Relief.NONE) {
+            next = Relief.REFUSING_CLIENTS;
+        } else if (calm >= OVER_AFTER) {
+            next = Relief.NONE;
+        }
+        if (next != relief) {
+            change(next, delayMillis, heap);
+        }
+    }
+
+    private static boolean isOver(long value, long limit) {
+        return limit > 0 && value >= limit;
+    }
+
+    private void change(Relief next, long delayMillis, int heap) {
+        relief = next;
+        deliveryLoops.shedLoad(next != Relief.NONE, next == Relief.PAUSING_PUBLISHERS);
+        if (next == Relief.NONE) {
+            LOG.info("the node is no longer overloaded: new clients are let in");
+            return;
+        }
+        LOG.warn(
+                "the node is overloaded: {}, until event loops answer within {} ms (now {}) and the"
+                        + " heap is less than {} % full after a collection (now {}); see"
+                        + " mqtt.overload",
+                next == Relief.REFUSING_CLIENTS
+                        ? "new clients are refused"
+                        : "publishers are not read from, and new clients refused",
+                delayMillisMax,
+                delayMillis,
+                heapPercentMax,
+                heap);
+    }
+
+    @Override
+    public void close() {
+        if (checks != null) {
+            checks.cancel(false);
+        }
+        deliveryLoops.shedLoad(false, false);
+    }
+}

@@ -1,0 +1,73 @@
+package io.carillon.node.telemetry;
+
+import static io.carillon.metrics.Metric.Kind.COUNTER;
+import static io.carillon.metrics.Metric.Kind.GAUGE;
+
+import io.carillon.bridge.BridgeState;
+import io.carillon.metrics.MeterTable;
+import io.carillon.metrics.Table;
+import java.util.Map;
+
+/** The numbers of each bridge; one that runs at another node has none here but zeros. */
+public final class BridgeMetrics {
+    private BridgeMetrics() {}
+
+    public static Table table(Map<String, BridgeState> bridges) {
+        String messages = "Messages that the receiving broker has, or was sent at QoS 0";
+        String refused = "Messages dropped: too large, or refused by the receiving broker";
+        String loops = "Messages that came round in a circle of brokers, and were not passed again";
+        return new MeterTable<>("bridge", () -> bridges)
+                .with(
+                        GAUGE,
+                        "bridge.connected",
+                        "Whether this node connects the two brokers",
+                        bridge -> bridge.isConnected() ? 1 : 0)
+                .with(
+                        COUNTER,
+                        "bridge.failures",
+                        "Connections that were lost, or could not be made",
+                        bridge -> bridge.failures().sum())
+                .with(
+                        COUNTER,
+                        "bridge.messages",
+                        "direction",
+                        "out",
+                        messages,
+                        bridge -> bridge.out().passed().sum())
+                .with(
+                        COUNTER,
+                        "bridge.messages",
+                        "direction",
+                        "in",
+                        messages,
+                        bridge -> bridge.in().passed().sum())
+                .with(
+                        COUNTER,
+                        "bridge.refused",
+                        "direction",
+                        "out",
+                        refused,
+                        bridge -> bridge.out().refused().sum())
+                .with(
+                        COUNTER,
+                        "bridge.refused",
+                        "direction",
+                        "in",
+                        refused,
+                        bridge -> bridge.in().refused().sum())
+                .with(
+                        COUNTER,
+                        "bridge.loops",
+                        "direction",
+                        "out",
+                        loops,
+                        bridge -> bridge.out().loops().sum())
+                .with(
+                        COUNTER,
+                        "bridge.loops",
+                        "direction",
+                        "in",
+                        loops,
+                        bridge -> bridge.in().loops().sum());
+    }
+}

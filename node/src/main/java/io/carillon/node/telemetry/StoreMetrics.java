@@ -1,0 +1,41 @@
+package io.carillon.node.telemetry;
+
+import io.carillon.config.CarillonConfig;
+import io.carillon.config.node.StorageKeys;
+import io.carillon.metrics.BrokerMetrics;
+import io.carillon.metrics.Metric;
+import io.carillon.shard.Shards;
+import io.carillon.storage.rocks.RocksFigure;
+import io.carillon.storage.rocks.RocksStore;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Binds the metrics of the store and its disk. */
+public final class StoreMetrics {
+    private static final Map<Metric, RocksFigure> ROCKS =
+            Map.of(
+                    Metric.STORE_TABLE_BYTES, RocksFigure.TABLE_BYTES,
+                    Metric.STORE_MEMORY_BYTES, RocksFigure.MEMORY_BYTES,
+                    Metric.STORE_CACHE_BYTES, RocksFigure.CACHE_BYTES,
+                    Metric.STORE_KEYS, RocksFigure.KEYS,
+                    Metric.STORE_COMPACTIONS, RocksFigure.COMPACTIONS,
+                    Metric.STORE_COMPACTION_PENDING_BYTES, RocksFigure.PENDING_COMPACTION_BYTES,
+                    Metric.STORE_WRITES_STOPPED, RocksFigure.WRITES_STOPPED);
+
+    private StoreMetrics() {}
+
+    public static void count(
+            BrokerMetrics.Builder metrics, RocksStore store, Shards shards, CarillonConfig config) {
+        ROCKS.forEach((metric, figure) -> metrics.read(metric, () -> store.read(figure)));
+        Path disk = config.dataDir();
+        long freeMin = config.get(StorageKeys.DISK_FREE_MIN);
+        metrics.read(
+                        Metric.STORE_WRITES_SLOWED,
+                        () -> store.read(RocksFigure.DELAYED_WRITE_RATE) > 0 ? 1 : 0)
+                .read(Metric.STORE_FAILED, () -> store.failure() == null ? 0 : 1)
+                .read(Metric.STORE_BYTES, store::diskBytes)
+                .read(Metric.DISK_FREE_BYTES, () -> disk.toFile().getUsableSpace())
+                .read(Metric.DISK_FREE_MIN_BYTES, () -> freeMin)
+                .read(Metric.DISK_FULL, () -> shards.fullDisk() == null ? 0 : 1);
+    }
+}

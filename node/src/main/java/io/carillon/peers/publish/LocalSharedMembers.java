@@ -1,0 +1,77 @@
+package io.carillon.peers.publish;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.PublishSequence;
+import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardMessage.Purpose;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.Target;
+import io.carillon.topic.Targets;
+import io.carillon.topic.TopicTrie;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The transient members of shared subscriptions at this node: one of them gets what is for them,
+ * whoever brings it, or, if they have left, somebody elsewhere. On the cluster loop.
+ */
+public final class LocalSharedMembers {
+    private final TopicTrie trie;
+    private final List<? extends DeliveryLoop> eventLoops;
+    private final Supplier<ShardRouter> publisher;
+    private final SharedDeduplication sharedDeduplication;
+    private final long self;
+
+    /**
+     * @param publisher the router; asked for when there is nobody here any more
+     * @param sharedDeduplication what the event loops have
+     * @param self what this start of the node calls itself
+     */
+    public LocalSharedMembers(
+            TopicTrie trie,
+            List<? extends DeliveryLoop> eventLoops,
+            Supplier<ShardRouter> publisher,
+            SharedDeduplication sharedDeduplication,
+            long self) {
+        this.trie = trie;
+        this.eventLoops = eventLoops;
+        this.publisher = publisher;
+        this.sharedDeduplication = sharedDeduplication;
+        this.self = self;
+    }
+
+    /** Gives it to one of them, if it is not for those of a former start: these may have it. */
+    void give(Publication publication, Purpose.Member purpose, Receipt share) {
+        boolean isFormer = purpose.start() != Purpose.Member.ANY_START && purpose.start() != self;
+        if (isFormer) {
+            share.done(ReasonCode.SUCCESS);
+            return;
+        }
+        TopicFilter filter = TopicFilter.of(purpose.sharedFilter());
+        Target member = trie.pickHere(filter, DeliveryLoops.TRANSIENTS, null);
+        if (member == null) {
+            redispatch(publication, filter, share);
+        } else {
+            DeliveryLoop deliveryLoop = eventLoops.get(member.subscriber().deliveryLoop());
+            deliveryLoop.deliver(publication, Targets.of(member), null);
+            share.done(ReasonCode.SUCCESS);
+        }
+    }
+
+    /**
+     * They have left, with it or while it was on its way. It goes on once, and under the number of
+     * the way that it takes from here.
+     */
+    private void redispatch(Publication publication, TopicFilter filter, Receipt share) {
+        PublishSequence sequence = publication.sequence();
+        if (sequence != null && !sharedDeduplication.take(sequence, filter.text())) {
+            share.done(ReasonCode.SUCCESS);
+        } else {
+            publisher.get().redispatch(publication.with(null), filter, "", share);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.carillon.shard.api;
+
+import io.carillon.mqtt.packet.Will;
+import io.carillon.record.Principal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection asks to be the one of its client id.
+ *
+ * @param clientId never empty
+ * @param principal what the client proved to be; a live connection is taken over only by the same
+ *     user
+ * @param sessionExpirySeconds how long the session outlives the connection, within the server's
+ *     limit; 0 makes it a transient one
+ * @param receiveMaximum how many QoS 1 and 2 messages may be in flight to the client, 1 to 65,535
+ * @param caller what the connection is called, like no other in the cluster: a leader that finds
+ *     that it was let in already does not take it for another one. 0 if the request is made once
+ */
+public record AttachRequest(
+        String clientId,
+        Principal principal,
+        boolean cleanStart,
+        long sessionExpirySeconds,
+        int receiveMaximum,
+        @Nullable Will will,
+        ClientChannel channel,
+        long caller) {
+
+    /** A request that is made once. */
+    public AttachRequest(
+            String clientId,
+            Principal principal,
+            boolean cleanStart,
+            long sessionExpirySeconds,
+            int receiveMaximum,
+            @Nullable Will will,
+            ClientChannel channel) {
+        this(
+                clientId,
+                principal,
+                cleanStart,
+                sessionExpirySeconds,
+                receiveMaximum,
+                will,
+                channel,
+                0);
+    }
+
+    /** What is left to know of one that was answered. */
+    public AttachRequest withoutWill() {
+        return new AttachRequest(
+                clientId,
+                principal,
+                cleanStart,
+                sessionExpirySeconds,
+                receiveMaximum,
+                null,
+                channel,
+                caller);
+    }
+
+    /** The same request, which may be made again, from that connection by another way. */
+    public AttachRequest withCaller(long connection, ClientChannel way) {
+        return new AttachRequest(
+                clientId,
+                principal,
+                cleanStart,
+                sessionExpirySeconds,
+                receiveMaximum,
+                will,
+                way,
+                connection);
+    }
+}

@@ -1,0 +1,53 @@
+package io.carillon.shard.api;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.record.Author;
+import io.carillon.record.Principal;
+import io.carillon.record.PublishSequence;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A message on its way from its publisher to whoever gets it. Immutable; shared by all receivers.
+ *
+ * @param qos the QoS at which it was published
+ * @param retain true if it was published with the retain flag
+ * @param publisherId the client id of the publisher, or null for a message of the broker's own
+ * @param attachment the number of its publisher's connection, or 0 if nobody need know
+ * @param sequence the number that an exactly-once publisher gave it, or null
+ * @param principal what its publisher has proven to be, kept with a retained message; else null
+ */
+public record Publication(
+        Message message,
+        QoS qos,
+        boolean retain,
+        @Nullable String publisherId,
+        long attachment,
+        @Nullable PublishSequence sequence,
+        @Nullable Principal principal) {
+
+    public Publication(Message message, QoS qos, boolean retain, @Nullable String publisherId) {
+        this(message, qos, retain, publisherId, 0, null, null);
+    }
+
+    /** One that is not kept for others, or not by whom it is. */
+    public Publication(
+            Message message,
+            QoS qos,
+            boolean retain,
+            @Nullable String publisherId,
+            long attachment,
+            @Nullable PublishSequence sequence) {
+        this(message, qos, retain, publisherId, attachment, sequence, null);
+    }
+
+    /** Who will be asked for, should it be retained. */
+    public @Nullable Author author() {
+        return publisherId == null || principal == null ? null : new Author(publisherId, principal);
+    }
+
+    /** The same under another number. */
+    public Publication with(@Nullable PublishSequence other) {
+        return new Publication(message, qos, retain, publisherId, attachment, other, principal);
+    }
+}

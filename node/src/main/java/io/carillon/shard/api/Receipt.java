@@ -1,0 +1,26 @@
+package io.carillon.shard.api;
+
+import io.carillon.mqtt.packet.ReasonCode;
+
+/**
+ * Told once when a publication is stored everywhere it must be, or why it is not. Called on any
+ * thread; must return quickly and must not throw.
+ */
+@FunctionalInterface
+public interface Receipt {
+    /**
+     * The outcome.
+     *
+     * @param outcome success, no matching subscribers, or the error that the publisher is told
+     */
+    void done(ReasonCode outcome);
+
+    /**
+     * False once nobody is there to be told, as the connection that waited has ended, or once
+     * somebody else makes the publication instead: what was not handed out by then need not be, and
+     * may be over already. Any thread.
+     */
+    default boolean isCurrent() {
+        return true;
+    }
+}

@@ -1,0 +1,47 @@
+package io.carillon.shard.api;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A publication on its way to one shard of a cluster.
+ *
+ * @param purpose what the shard is to do with it
+ * @param order its place among what its sender sends to the shard, or null if it may be lost
+ */
+public record ShardMessage(Publication publication, Purpose purpose, @Nullable Order order) {
+
+    /** What a shard is to do with a publication. */
+    public sealed interface Purpose {
+        /** Its durable sessions that match get it. */
+        record Matching() implements Purpose {}
+
+        /**
+         * One of its durable sessions gets it, as a member of a shared subscription; or one of the
+         * transient sessions of a node.
+         *
+         * @param sharedFilter the group's name included
+         * @param start the one start of the node that it is for, or {@link #ANY_START}
+         */
+        record Member(String sharedFilter, long start) implements Purpose {
+            /** Whoever is there, a shard's leader or any start of a node. */
+            public static final long ANY_START = 0;
+
+            public Member(String sharedFilter) {
+                this(sharedFilter, ANY_START);
+            }
+        }
+
+        /** It becomes the retained message of its topic, or clears it. */
+        record Retaining() implements Purpose {}
+    }
+
+    /**
+     * A place in what one start of a node sends to one shard. A leader takes numbers without gaps
+     * only, and sends the rest back: so nothing overtakes what has to be sent again.
+     *
+     * @param sender that start of the node; below 0, and like no other
+     * @param number from 1, without gaps
+     * @param first the first number that is not answered yet: with it begins what a new leader gets
+     */
+    public record Order(long sender, long number, long first) {}
+}

@@ -1,0 +1,64 @@
+package io.carillon.shard.api;
+
+import io.carillon.timing.Durations;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The counters of a node's shards. Any thread may read. */
+public final class ShardMetrics {
+    public final LongAdder queued = new LongAdder();
+    public final LongAdder queueFull = new LongAdder();
+    public final LongAdder droppedExpired = new LongAdder();
+    public final LongAdder droppedOffline = new LongAdder();
+    public final LongAdder duplicates = new LongAdder();
+    public final LongAdder takeovers = new LongAdder();
+    public final LongAdder wills = new LongAdder();
+    public final LongAdder sessionsExpired = new LongAdder();
+    public final LongAdder subscriptionsTooMany = new LongAdder();
+    public final LongAdder subscriptionsTooLong = new LongAdder();
+    public final LongAdder refused = new LongAdder();
+
+    /** Durable sessions, connected or not. */
+    public final AtomicLong sessions = new AtomicLong();
+
+    /** What these take of the memory, as they are counted for their limits. */
+    public final AtomicLong sessionBytes = new AtomicLong();
+
+    /** New durable sessions that were refused for these limits. */
+    public final LongAdder sessionsRefused = new LongAdder();
+
+    /** Durable sessions with a client connected. */
+    public final AtomicLong sessionsOnline = new AtomicLong();
+
+    /** What waits in the queues of durable sessions, messages in flight included. */
+    public final AtomicLong queuedMessages = new AtomicLong();
+
+    public final AtomicLong queuedBytes = new AtomicLong();
+
+    /** Messages that were sent to clients of durable sessions and are not acknowledged. */
+    public final AtomicLong inFlight = new AtomicLong();
+
+    /** From the appending of a record until it is durable; one at a time for each shard. */
+    public final Durations commits = new Durations();
+
+    /** Shards that are led here. */
+    public final AtomicInteger shardsLed = new AtomicInteger();
+
+    public final AtomicLong retainedMessages = new AtomicLong();
+    public final AtomicLong retainedBytes = new AtomicLong();
+
+    private final Map<Integer, Long> longestWaits = new ConcurrentHashMap<>();
+
+    /** How long the oldest message of a shard's queues has waited, in milliseconds. */
+    public void longestWait(int shard, long millis) {
+        longestWaits.put(shard, millis);
+    }
+
+    /** The longest of all shards, in milliseconds. */
+    public long longestWaitMillis() {
+        return longestWaits.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    }
+}

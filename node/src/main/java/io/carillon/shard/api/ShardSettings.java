@@ -1,0 +1,93 @@
+package io.carillon.shard.api;
+
+import io.carillon.session.QueueLimits;
+import java.util.Map;
+
+/**
+ * The limits of a shard.
+ *
+ * @param queue how much may wait for one durable session
+ * @param qos0WhileOffline true if QoS 0 messages are queued for clients that are away
+ * @param subscriptionsMax subscriptions of one durable session
+ * @param retainedMessagesMax retained messages of all nodes together
+ * @param retainedBytesMax their bytes
+ * @param waitingMax messages of one shard that may wait for the disk before new ones are refused
+ * @param reattachMillis how long a new leader waits for the nodes to announce their connections
+ *     before it takes those it doesn't hear of for broken; 0 on a node that stands alone, where
+ *     none outlives the leader
+ * @param ownQueues the limits of clients that have others, by client id
+ * @param memoryBytesMax messages that are in memory: read ahead for clients, read for several of
+ *     them, or waiting for room on the disk, each
+ * @param sessions what durable sessions may take
+ */
+public record ShardSettings(
+        QueueLimits queue,
+        boolean qos0WhileOffline,
+        int subscriptionsMax,
+        long retainedMessagesMax,
+        long retainedBytesMax,
+        int waitingMax,
+        long reattachMillis,
+        Map<String, QueueLimits> ownQueues,
+        long memoryBytesMax,
+        SessionLimits sessions) {
+
+    public ShardSettings {
+        ownQueues = Map.copyOf(ownQueues);
+    }
+
+    /** The same limits for all clients. */
+    public ShardSettings(
+            QueueLimits queue,
+            boolean qos0WhileOffline,
+            int subscriptionsMax,
+            long retainedMessagesMax,
+            long retainedBytesMax,
+            int waitingMax,
+            long reattachMillis) {
+        this(
+                queue,
+                qos0WhileOffline,
+                subscriptionsMax,
+                retainedMessagesMax,
+                retainedBytesMax,
+                waitingMax,
+                reattachMillis,
+                Map.of(),
+                Long.MAX_VALUE,
+                SessionLimits.NONE);
+    }
+
+    /** The limits on a node that stands alone. */
+    public ShardSettings(
+            QueueLimits queue,
+            boolean qos0WhileOffline,
+            int subscriptionsMax,
+            long retainedMessagesMax,
+            long retainedBytesMax,
+            int waitingMax) {
+        this(
+                queue,
+                qos0WhileOffline,
+                subscriptionsMax,
+                retainedMessagesMax,
+                retainedBytesMax,
+                waitingMax,
+                0);
+    }
+
+    /** How much may wait for that client. */
+    public QueueLimits queue(String clientId) {
+        return ownQueues.getOrDefault(clientId, queue);
+    }
+
+    /** True for a part of the broker itself, such as a bridge: the limits of clients aren't its. */
+    public boolean isExempt(String clientId) {
+        return ownQueues.containsKey(clientId);
+    }
+
+    /** True if another node may lead a shard next, and connections outlive their leader. */
+    public boolean isClustered() {
+        return reattachMillis > 0;
+    }
+}

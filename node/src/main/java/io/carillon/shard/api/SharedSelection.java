@@ -1,0 +1,55 @@
+package io.carillon.shard.api;
+
+import io.carillon.record.SelectedMember;
+import io.carillon.topic.Target;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The member of each shared subscription that gets a message, chosen before it is routed: where
+ * they are is stored with the message's number, so that it goes there again if it is routed again.
+ * Immutable.
+ */
+public record SharedSelection(List<One> each) {
+    /** Nobody of any. */
+    public static final SharedSelection NONE = new SharedSelection(List.of());
+
+    public SharedSelection {
+        each = List.copyOf(each);
+    }
+
+    /**
+     * One shared subscription's.
+     *
+     * @param target the member, or the one that stands in for it; null if only its place is known:
+     *     the message may have been routed before
+     */
+    public record One(SelectedMember selected, @Nullable Target target) {}
+
+    /** What was chosen before, and stored. */
+    public static SharedSelection again(List<SelectedMember> picks) {
+        return picks.isEmpty()
+                ? NONE
+                : new SharedSelection(
+                        picks.stream().map(selected -> new One(selected, null)).toList());
+    }
+
+    /** True if it is one that was stored before. */
+    public boolean isAgain() {
+        return each.stream().anyMatch(one -> one.target() == null);
+    }
+
+    public boolean isEmpty() {
+        return each.isEmpty();
+    }
+
+    /** What is stored. */
+    public List<SelectedMember> picks() {
+        return each.stream().map(One::selected).toList();
+    }
+
+    /** True if it says where a message of this shared subscription goes. */
+    public boolean has(String sharedFilter) {
+        return each.stream().anyMatch(one -> one.selected().sharedFilter().equals(sharedFilter));
+    }
+}

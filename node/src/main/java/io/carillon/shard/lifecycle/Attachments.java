@@ -1,0 +1,423 @@
+package io.carillon.shard.lifecycle;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.record.Principal;
+import io.carillon.record.SessionRow;
+import io.carillon.session.DurableSession;
+import io.carillon.session.SessionBytes;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.ReattachRequest;
+import io.carillon.shard.queue.SendScheduler;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.storage.StorageException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who is the one connection of each client id, and what becomes of its session: one place,
+ * no lock. Fences by number: whatever comes from an older attachment is dropped.
+ */
+public final class Attachments {
+    private static final String TAKEN_OVER = "another connection uses this client id";
+    private static final String TAKEN_FOR_BROKEN =
+            "the cluster has taken this connection for broken; connect again";
+
+    private final ShardContext shard;
+    private final Sessions sessions;
+    private final SendScheduler scheduler;
+    private final TakeoverBarrier barrier;
+    private long lastAttachment;
+
+    /** Numbers above this one were given by this leadership. */
+    private long firstAttachment;
+
+    public Attachments(ShardContext shard, Sessions sessions, SendScheduler scheduler) {
+        this.shard = shard;
+        this.sessions = sessions;
+        this.scheduler = scheduler;
+        this.barrier = new TakeoverBarrier(shard);
+    }
+
+    /**
+     * Begins above all numbers that were ever given.
+     *
+     * @param newest the highest that is stored
+     */
+    public void lead(long newest) {
+        lastAttachment = Math.max(shard.journal().firstAttachment(), newest);
+        firstAttachment = lastAttachment;
+    }
+
+    /**
+     * CONNECT, authenticated: takes over, resumes or begins the session of this client id
+     * [MQTT-3.1.3-2] [MQTT-3.1.4-4] [MQTT3-3.1.3-2] [MQTT3-3.1.4-3].
+     */
+    public void attach(AttachRequest request) {
+        barrier.asks(request.clientId(), request.caller());
+        Client client = shard.clients().get(request.clientId());
+        if (client != null && isAnothers(client, request.principal())) {
+            shard.metrics().refused.increment();
+            request.channel()
+                    .refused(
+                            ReasonCode.NOT_AUTHORIZED,
+                            "the client id is in use by another user; choose another client id");
+            return;
+        }
+        SessionRow row = client == null ? null : client.row();
+        SessionRow own = row != null && row.isOf(request.caller()) ? row : null;
+        boolean ended = own != null ? !own.live() : sessions.isSpent(request.caller());
+        if (ended) { // its will may be published: it does not come back
+            request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, TAKEN_FOR_BROKEN);
+            return;
+        }
+        boolean resumed =
+                client != null
+                        && client.session != null
+                        && (own != null || !request.cleanStart() && !sessions.isOver(client));
+        boolean durable = resumed || request.sessionExpirySeconds() > 0;
+        boolean stored = durable || replacesStored(client) || request.will() != null;
+        if (stored && !shard.journal().takesMore()) {
+            request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, shard.journal().refusal());
+            return;
+        }
+        if (durable && (client == null || client.session == null) && isOneTooMany(request)) {
+            return;
+        }
+        boolean present = resumed && !isUnheardOf(client, own != null);
+        if (client != null && own != null) {
+            announcedAnew(client);
+        } else if (client != null) {
+            takeOver(client, resumed);
+        }
+        begin(request, present, durable, stored);
+    }
+
+    /** Refuses a session that would be new if there is no room for it. */
+    private boolean isOneTooMany(AttachRequest request) {
+        if (shard.settings().isExempt(request.clientId())) {
+            return false;
+        }
+        Will will = request.will();
+        long bytes =
+                SessionBytes.of(
+                        request.clientId(),
+                        request.principal(),
+                        will == null ? 0 : will.message().bytes());
+        String user = request.principal().userName();
+        String limit = shard.sessionQuota().exceededBy(bytes, user);
+        if (limit == null) {
+            return false;
+        }
+        shard.metrics().sessionsRefused.increment();
+        request.channel()
+                .refused(
+                        ReasonCode.QUOTA_EXCEEDED,
+                        "durable sessions take as much memory as they may (" + limit + ")");
+        return true;
+    }
+
+    /**
+     * True if no client can know of the session: the connection that opened it asks again, or was
+     * never answered here. Whoever comes then is told that there was none, and subscribes.
+     */
+    private boolean isUnheardOf(@Nullable Client client, boolean asksAgain) {
+        SessionRow row = client == null ? null : client.row();
+        return client != null
+                && row != null
+                && row.opened()
+                && (asksAgain || !client.answered && row.attachment() > firstAttachment);
+    }
+
+    /**
+     * True if the row of a durable session tells which connection may be there still. Not of one
+     * that asks again: whom it replaced, and whether that one has ended, its former leader knew.
+     */
+    public boolean isKnown(AttachRequest request) {
+        Client client = shard.clients().get(request.clientId());
+        SessionRow row = client == null ? null : client.row();
+        return client != null
+                && client.session != null
+                && (row == null || !row.isOf(request.caller()));
+    }
+
+    /** On a node alone a will can be due without a word in the store: there is but one opinion. */
+    private boolean replacesStored(@Nullable Client client) {
+        return client != null
+                && (client.session != null
+                        || client.willRow != null && shard.settings().isClustered());
+    }
+
+    /**
+     * A live connection is taken over, a durable session resumed, by the same user; by any if they
+     * are nobody's.
+     */
+    private boolean isAnothers(Client client, Principal other) {
+        SessionRow row = client.row();
+        Principal owner = client.isConnected() || row == null ? client.principal : row.principal();
+        return owner.userName() != null
+                && !owner.userName().equals(other.userName())
+                && !shard.settings().sessions().forAnyUser();
+    }
+
+    /** Ends what the new connection replaces [MQTT-3.1.4-3] [MQTT3-3.1.4-2]. */
+    private void takeOver(Client client, boolean resumed) {
+        if (isLive(client)) {
+            shard.metrics().takeovers.increment();
+        }
+        end(client, resumed, ReasonCode.SESSION_TAKEN_OVER, TAKEN_OVER);
+    }
+
+    /** An operator gives a client's session to a user; whoever is connected has to come again. */
+    public void give(Client client, String userName, String cause) {
+        if (isLive(client)) {
+            end(client, true, ReasonCode.ADMINISTRATIVE_ACTION, cause);
+            sessions.disconnected(client, false, -1);
+        }
+        sessions.give(client, Principal.user(userName));
+    }
+
+    /** An operator ends a client's connection and its session. */
+    public void end(Client client, String cause) {
+        end(client, false, ReasonCode.ADMINISTRATIVE_ACTION, cause);
+    }
+
+    /** After a change of leaders the connection may not have announced itself yet. */
+    private static boolean isLive(Client client) {
+        SessionRow row = client.row();
+        return client.channel != null || row != null && row.live();
+    }
+
+    private void end(Client client, boolean resumed, ReasonCode reason, String cause) {
+        ClientChannel old = client.channel;
+        SessionRow row = client.row();
+        if (isLive(client)) {
+            // The old connection ends without DISCONNECT; a delayed will waits for a session that
+            // ends.
+            boolean willDue =
+                    row != null && row.hasWill() && (!resumed || row.willDelaySeconds() == 0);
+            disconnect(client);
+            if (old != null) {
+                if (client.answered) {
+                    barrier.closing(client.id, client.attachment);
+                }
+                old.close(reason, cause);
+            } else if (row != null) {
+                barrier.unannounced(client.id, row.attachment(), row.caller());
+            }
+            if (willDue) {
+                sessions.replaced(client);
+            }
+        }
+        if (!resumed) {
+            sessions.end(client); // [MQTT-3.1.2-4] [MQTT3-3.1.2-6]
+        }
+    }
+
+    private void begin(AttachRequest request, boolean present, boolean durable, boolean stored) {
+        Client client = shard.clients().computeIfAbsent(request.clientId(), Client::new);
+        client.attachment = ++lastAttachment;
+        client.channel = request.channel();
+        sessions.own(client, request.principal());
+        client.answered = false;
+        if (durable) {
+            sessions.save(client, request, !present); // [MQTT-3.1.2-5] [MQTT-3.1.2-6]
+        } else if (request.will() != null) {
+            sessions.saveWill(client, request);
+        }
+        Attached attached = new Attached(client.attachment, present, durable);
+        Runnable answer = () -> answer(client, attached, request.receiveMaximum());
+        if (stored) {
+            shard.journal()
+                    .whenDurable(
+                            () -> fenced(client, attached.attachment(), answer),
+                            () -> refuse(client, attached.attachment()));
+        } else {
+            fenced(client, attached.attachment(), answer);
+        }
+    }
+
+    /** One connection at a time is told anything [MQTT-3.1.4-3] [MQTT3-3.1.4-2]. */
+    private void fenced(Client client, long attachment, Runnable answer) {
+        if (client.channel != null && client.attachment == attachment) {
+            barrier.whenEnded(client.id, answer);
+        }
+    }
+
+    private void answer(Client client, Attached attached, int receiveMaximum) {
+        ClientChannel channel = client.channel;
+        if (channel == null || client.attachment != attached.attachment()) {
+            return;
+        }
+        DurableSession session = client.session;
+        if (session != null) {
+            try {
+                session.attach(receiveMaximum);
+            } catch (StorageException e) {
+                disconnect(client);
+                channel.refused(ReasonCode.SERVER_UNAVAILABLE, String.valueOf(e.getMessage()));
+                return;
+            }
+        }
+        client.answered = true;
+        channel.attached(attached);
+        if (shard.journal().isPaused()) {
+            sendAway(client, shard.journal().refusal());
+        } else {
+            goOnline(client);
+        }
+    }
+
+    private void goOnline(Client client) {
+        DurableSubscriber subscriber = client.subscriber;
+        if (client.session != null && subscriber != null) {
+            online(subscriber, true);
+            shard.metrics().sessionsOnline.incrementAndGet();
+            scheduler.wake(client);
+        }
+    }
+
+    private void refuse(Client client, long attachment) {
+        ClientChannel channel = client.channel;
+        if (channel != null && client.attachment == attachment) {
+            disconnect(client);
+            if (client.session == null) {
+                shard.clients().remove(client.id);
+            }
+            channel.refused(
+                    shard.journal().failure() == ReasonCode.USE_ANOTHER_SERVER
+                            ? ReasonCode.USE_ANOTHER_SERVER
+                            : ReasonCode.SERVER_UNAVAILABLE,
+                    "the session could not be stored");
+        }
+    }
+
+    /** A connection that another leader attached: adopted if nothing newer is known. */
+    public void reattach(ReattachRequest request) {
+        Client known = shard.clients().get(request.clientId());
+        SessionRow row = known == null ? null : known.row();
+        boolean current =
+                row != null
+                        ? row.live() && row.attachment() == request.attachment()
+                        : !request.stored()
+                                && (known == null || known.attachment <= request.attachment());
+        boolean sameKind = (row != null && row.durable()) == request.durable();
+        if (!current || !sameKind) {
+            boolean replaced = known != null && known.attachment > request.attachment();
+            barrier.closing(request.clientId(), request.attachment());
+            request.channel()
+                    .close(
+                            replaced ? ReasonCode.SESSION_TAKEN_OVER : ReasonCode.UNSPECIFIED_ERROR,
+                            replaced ? TAKEN_OVER : TAKEN_FOR_BROKEN);
+            return;
+        }
+        Client client = shard.clients().computeIfAbsent(request.clientId(), Client::new);
+        if (client.attachment == request.attachment()) {
+            announcedAnew(client);
+        } else if (client.channel != null) {
+            client.channel.close(ReasonCode.SESSION_TAKEN_OVER, TAKEN_OVER);
+            disconnect(client);
+        }
+        lastAttachment = Math.max(lastAttachment, request.attachment());
+        client.attachment = request.attachment();
+        client.channel = request.channel();
+        client.principal = request.principal();
+        client.answered = true;
+        DurableSession session = client.session;
+        if (session != null) {
+            session.attach(request.receiveMaximum()); // as after a crash: its window is sent again
+        }
+        goOnline(client);
+    }
+
+    /**
+     * A connection has ended.
+     *
+     * @param dropWill true after a normal DISCONNECT [MQTT-3.14.4-3]
+     * @param sessionExpirySeconds what DISCONNECT set, or -1
+     */
+    public void detach(
+            String clientId, long attachment, boolean dropWill, long sessionExpirySeconds) {
+        barrier.ended(clientId, attachment);
+        Client client = shard.clients().get(clientId);
+        if (client == null || client.channel == null || client.attachment != attachment) {
+            sessions.replacedEnded(attachment, dropWill);
+            return;
+        }
+        disconnect(client);
+        sessions.disconnected(client, dropWill, sessionExpirySeconds);
+    }
+
+    /** Whether all nodes have announced their connections. */
+    public void reattachOver(boolean answered) {
+        barrier.reattachOver(answered);
+    }
+
+    /** Called about once a second. */
+    public void tick() {
+        barrier.tick();
+    }
+
+    /** The connection has another way to this shard: nothing goes by the former one any more. */
+    private void announcedAnew(Client client) {
+        ClientChannel former = client.channel;
+        disconnect(client);
+        if (former != null) {
+            former.refused(
+                    ReasonCode.USE_ANOTHER_SERVER, "the connection has announced itself anew");
+        }
+    }
+
+    private void disconnect(Client client) {
+        client.channel = null;
+        DurableSubscriber subscriber = client.subscriber;
+        if (subscriber != null && subscriber.online()) {
+            online(subscriber, false);
+            shard.metrics().sessionsOnline.decrementAndGet();
+        }
+    }
+
+    /** Shared subscriptions prefer members that are connected, on other nodes too. */
+    private void online(DurableSubscriber subscriber, boolean online) {
+        subscriber.online(online);
+        shard.trie().onlineChanged(subscriber, subscriber.session().subscriptions().values());
+    }
+
+    /**
+     * Another node leads, or is about to: connections stay, and are sent there. Those that wait to
+     * be let in have their answer first, if there will be one.
+     */
+    public void forget(String reason) {
+        for (Client client : shard.clients().values()) {
+            if (client.answered || !shard.journal().leads()) {
+                sendAway(client, reason);
+            }
+        }
+    }
+
+    private void sendAway(Client client, String reason) {
+        ClientChannel channel = client.channel;
+        if (channel != null) {
+            disconnect(client);
+            channel.refused(ReasonCode.USE_ANOTHER_SERVER, reason);
+        }
+    }
+
+    /**
+     * The shard can't serve durable sessions any more: their clients go, transient ones stay. Who
+     * waits for an answer was refused already.
+     */
+    public void stop(String reason) {
+        for (Client client : List.copyOf(shard.clients().values())) {
+            ClientChannel channel = client.channel;
+            if (client.session != null && channel != null) {
+                disconnect(client);
+                channel.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, reason);
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.carillon.shard.lifecycle;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.state.ShardContext;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Holds back who asks to be let in until all nodes have announced the connections that former
+ * leaders let in: what is not stored of them nobody else knows. A node that does not answer is
+ * waited for as long as it may go on by its lease. Bounded by the clients that connect, and the
+ * nodes that ask, within that time. On the shard's loop.
+ */
+public final class ReattachBarrier {
+    private final ShardContext shard;
+    private final Consumer<AttachRequest> admission;
+    private final Consumer<Boolean> answered;
+    private final List<AttachRequest> waiting = new ArrayList<>();
+    private final Set<String> clientsWaiting = new HashSet<>();
+    private final List<Runnable> afterwards = new ArrayList<>();
+    private int calls;
+    private boolean over;
+
+    /**
+     * @param admission gets who was held back, in its order
+     * @param answered told whether all nodes have answered; before those are let in
+     */
+    public ReattachBarrier(
+            ShardContext shard, Consumer<AttachRequest> admission, Consumer<Boolean> answered) {
+        this.shard = shard;
+        this.answered = answered;
+        this.admission = admission;
+    }
+
+    /** Connections have to announce themselves, or to do so again. */
+    public void call() {
+        int call = ++calls;
+        over = false;
+        answered.accept(false);
+        shard.routeAnnouncer()
+                .awaitReattach(shard.number(), () -> shard.later(() -> answered(call)));
+        shard.schedule(TakeoverBarrier.MILLIS_MAX, () -> finish(call));
+    }
+
+    private void answered(int call) {
+        if (call == calls) {
+            answered.accept(true);
+            finish(call);
+        }
+    }
+
+    private void finish(int call) {
+        if (call == calls && !over) {
+            over = true;
+            taken().forEach(admission);
+            List<Runnable> tasks = List.copyOf(afterwards);
+            afterwards.clear();
+            tasks.forEach(Runnable::run);
+        }
+    }
+
+    /** Runs the task once it is over, behind those who were held back; never, if it is ended. */
+    public void whenOver(Runnable task) {
+        if (over) {
+            task.run();
+        } else {
+            afterwards.add(task);
+        }
+    }
+
+    /** All connections are known that there may be. */
+    public boolean isOver() {
+        return over;
+    }
+
+    public void hold(AttachRequest request) {
+        waiting.add(request);
+        clientsWaiting.add(request.clientId());
+    }
+
+    /** True if an earlier connection of the client waits: a later one is not to be in before it. */
+    public boolean holds(String clientId) {
+        return clientsWaiting.contains(clientId);
+    }
+
+    /** Nobody is let in here any more: those who wait are told so. */
+    public void end(ReasonCode reason, String cause) {
+        over = true;
+        afterwards.clear();
+        taken().forEach(each -> each.channel().refused(reason, cause));
+    }
+
+    private List<AttachRequest> taken() {
+        List<AttachRequest> taken = List.copyOf(waiting);
+        waiting.clear();
+        clientsWaiting.clear();
+        return taken;
+    }
+}

@@ -1,0 +1,449 @@
+package io.carillon.shard.lifecycle;
+
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.record.Principal;
+import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord.SessionRemoved;
+import io.carillon.record.ShardRecord.SessionSaved;
+import io.carillon.session.DurableSession;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.will.ReplacedWills;
+import io.carillon.shard.will.StoredWills;
+import io.carillon.shard.will.Wills;
+import io.carillon.storage.StorageException;
+import org.jspecify.annotations.Nullable;
+
+/** The life of the sessions of a shard: saved, disconnected, their wills published, ended. */
+public final class Sessions {
+    /** A deadline that has come, but not for sure, is looked at again after this. */
+    private static final long AGAIN_MILLIS = 1_000;
+
+    /** Less than that is not worth a write for each session. */
+    private static final long SKIPPED_MILLIS_MIN = 60_000;
+
+    private final ShardContext shard;
+    private final Wills wills;
+    private final ReplacedWills replacedWills;
+    private final SessionCleanup cleanup;
+    private final Deadlines deadlines = new Deadlines();
+
+    /** What the clock had skipped when sessions last followed it. */
+    private long skippedMillis;
+
+    /** Whether some whose deadline has come have their turn soon. */
+    private boolean tendsMore;
+
+    private int count;
+    private long nextSession;
+
+    public Sessions(ShardContext shard) {
+        this.shard = shard;
+        this.wills = new Wills(shard);
+        this.replacedWills = new ReplacedWills(shard, wills);
+        this.cleanup = new SessionCleanup(shard);
+        this.skippedMillis = shard.clock().skippedMillis();
+    }
+
+    /** Durable sessions, their clients connected or not. */
+    public int count() {
+        return count;
+    }
+
+    /** New sessions are numbered from there on. */
+    void numberFrom(long first) {
+        nextSession = first;
+    }
+
+    /** What is stored of a session is its client's again, and everything else by now or soon. */
+    DurableSession host(Client client, SessionRow row) {
+        DurableSession session = restored(row);
+        host(client, session);
+        return session;
+    }
+
+    /** A stored session or will that nobody can come back to: its will goes out, the rest goes. */
+    void finish(SessionRow row) {
+        if (row.durable()) {
+            DurableSession session = restored(row);
+            SessionRow due = takeWill(session);
+            if (due != null) {
+                wills.publish(due);
+            }
+            cleanup.clear(session);
+        } else if (row.replaced() && shard.settings().isClustered()) {
+            replacedWills.await(row);
+        } else {
+            wills.publish(row);
+        }
+    }
+
+    /** What is left of a will that went out. */
+    void remember(SessionRow row) {
+        wills.restore(row);
+    }
+
+    /** Deadlines of those that are not connected count again. */
+    void awaitDeadlines() {
+        for (Client client : shard.clients().values()) {
+            SessionRow row = client.row();
+            if (row != null && !row.live()) {
+                deadlines.set(client.id, deadline(row));
+            }
+        }
+    }
+
+    /** Nobody finds these sessions here any more; nothing of what is stored changes. */
+    public void forget() {
+        for (Client client : shard.clients().values()) {
+            DurableSession session = client.session;
+            if (session == null) {
+                continue;
+            }
+            for (Subscription subscription : session.subscriptions().values()) {
+                shard.trie().unsubscribe(client.requireSubscriber(), subscription.filter());
+            }
+            client.requireSubscriber().leave();
+            shard.metrics().sessions.decrementAndGet();
+            shard.sessionQuota().forget(client);
+        }
+    }
+
+    /**
+     * Stores what CONNECT asked of a durable session, will included [MQTT-3.1.2-7], and opens it if
+     * there is none.
+     *
+     * @param opened true if the client is told that there was none
+     */
+    void save(Client client, AttachRequest request, boolean opened) {
+        DurableSession session = client.session;
+        SessionRow before = session == null ? null : session.row();
+        SessionRow row =
+                new SessionRow(
+                        before == null ? nextSession++ : before.session(),
+                        client.id,
+                        client.principal,
+                        true,
+                        request.sessionExpirySeconds(),
+                        client.attachment,
+                        request.caller(),
+                        opened,
+                        0,
+                        request.will(),
+                        before == null ? 0 : before.sentSeq());
+        if (session == null) {
+            session = DurableSession.opened(row, shard.queues(), shard.settings().queue(client.id));
+            host(client, session);
+        }
+        session.save(row, before == null, effects(client));
+        session.replace(StoredWills.connected(row));
+        shard.sessionQuota().count(client);
+        deadlines.set(client.id, Long.MAX_VALUE);
+    }
+
+    /** The client is that user now: what its session takes counts for it. */
+    void own(Client client, Principal principal) {
+        if (!principal.equals(client.principal)) {
+            shard.sessionQuota().forget(client);
+            client.principal = principal;
+        }
+    }
+
+    /** The durable session of a client that is away belongs to another user. */
+    void give(Client client, Principal principal) {
+        DurableSession session = client.session;
+        if (session != null) {
+            own(client, principal);
+            SessionRow row = StoredWills.read(shard, session.row()).ownedBy(principal);
+            session.save(row, false, effects(client));
+            leaveWillToStore(client);
+            shard.sessionQuota().count(client);
+        }
+    }
+
+    /** Stores the will of a client whose session ends with its connection. */
+    void saveWill(Client client, AttachRequest request) {
+        SessionRow before = client.willRow; // of the same connection, which asks again
+        SessionRow row =
+                new SessionRow(
+                        before == null ? nextSession++ : before.session(),
+                        client.id,
+                        client.principal,
+                        false,
+                        0,
+                        client.attachment,
+                        request.caller(),
+                        true,
+                        0,
+                        request.will(),
+                        0);
+        client.willRow = row;
+        shard.journal().append(new SessionSaved(row, before == null));
+        client.willRow = StoredWills.connected(row);
+    }
+
+    /**
+     * The client's connection is gone: the session waits for its expiry [MQTT-3.1.2-23]
+     * [MQTT-4.1.0-1] [MQTT3-4.1.0-1] [MQTT3-4.1.0-2], or ends [MQTT-4.1.0-2].
+     */
+    void disconnected(Client client, boolean dropWill, long sessionExpirySeconds) {
+        SessionRow row = client.row();
+        if (row == null) {
+            shard.clients().remove(client.id);
+            return;
+        }
+        if (dropWill) {
+            row = row.withoutWill();
+        }
+        if (sessionExpirySeconds >= 0 && row.durable()) {
+            row = row.withExpirySeconds(sessionExpirySeconds);
+        }
+        DurableSession session = client.session;
+        if (session == null) {
+            client.willRow = row.detached(shard.now(), 0);
+        } else {
+            session.detach(StoredWills.read(shard, row), shard.now(), effects(client));
+        }
+        tend(client);
+        leaveWillToStore(client);
+        shard.sessionQuota().count(client);
+    }
+
+    /** The client is away, perhaps for long. */
+    private static void leaveWillToStore(Client client) {
+        DurableSession session = client.session;
+        if (session != null) {
+            session.replace(session.row().leavingWill());
+        }
+    }
+
+    /** Called about once a second: publishes due wills and ends sessions whose time is up. */
+    public void tick() {
+        wills.tick();
+        followClock();
+        if (!tendsMore) {
+            tendDue();
+        }
+    }
+
+    /** Of very many wills that are due some are read when the others are out. */
+    private void tendDue() {
+        tendsMore = false;
+        long now = shard.clock().earliestMillis();
+        long willBytes = 0;
+        while (willBytes <= shard.settings().memoryBytesMax()) {
+            if (!shard.journal().takesMore()) {
+                return;
+            }
+            String id = deadlines.poll(now);
+            if (id == null) {
+                return;
+            }
+            Client client = shard.clients().get(id);
+            if (client != null && !client.isConnected()) {
+                willBytes += willBytes(client);
+                tendAgain(client, now);
+            }
+        }
+        tendsMore = true;
+        shard.onceStored(this::tendDue);
+    }
+
+    private static long willBytes(Client client) {
+        SessionRow row = client.row();
+        return row == null ? 0 : row.willBytes();
+    }
+
+    /** What can't be read now is not forgotten. */
+    private void tendAgain(Client client, long now) {
+        try {
+            tend(client);
+        } catch (StorageException e) {
+            deadlines.set(client.id, now + AGAIN_MILLIS);
+            throw e;
+        }
+    }
+
+    /** Who had left before the clock skipped a time has that much longer. */
+    private void followClock() {
+        long by = shard.clock().skippedMillis() - skippedMillis;
+        if (by == 0 || !shard.journal().takesMore()) {
+            return;
+        }
+        skippedMillis += by;
+        if (by < SKIPPED_MILLIS_MIN) {
+            return;
+        }
+        for (Client client : shard.clients().values()) {
+            SessionRow row = client.row();
+            if (row != null
+                    && deadline(row) != Long.MAX_VALUE
+                    && row.detachedAtMillis() + by <= shard.now()) {
+                SessionRow later = row.detached(row.detachedAtMillis() + by, row.sentSeq());
+                if (client.session == null) {
+                    client.willRow = later;
+                } else {
+                    client.session.save(StoredWills.read(shard, later), false, effects(client));
+                    leaveWillToStore(client);
+                }
+                deadlines.set(client.id, deadline(later));
+            }
+        }
+    }
+
+    private static long deadline(SessionRow row) {
+        return Math.min(row.willAtMillis(), row.expiresAtMillis());
+    }
+
+    /** Nothing has before sessions have followed the clock. */
+    private boolean hasPassed(long deadlineMillis) {
+        return shard.clock().hasPassed(deadlineMillis)
+                && shard.clock().skippedMillis() == skippedMillis;
+    }
+
+    private void tend(Client client) {
+        SessionRow row = client.row();
+        if (row == null) {
+            return;
+        }
+        if (row.isOver(this::hasPassed)) {
+            if (row.durable() && row.expirySeconds() > 0) {
+                shard.metrics().sessionsExpired.increment();
+            }
+            end(client);
+            return;
+        }
+        long now = shard.clock().earliestMillis();
+        if (row.willAtMillis() <= now) {
+            publishWill(client);
+        }
+        SessionRow left = client.row();
+        if (left != null) {
+            long next = deadline(left);
+            deadlines.set(client.id, next <= now ? now + AGAIN_MILLIS : next);
+        }
+    }
+
+    /** True if the client's session has come to its end, though nobody has ended it yet. */
+    boolean isOver(Client client) {
+        SessionRow row = client.row();
+        return row != null && !client.isConnected() && row.isOver(this::hasPassed);
+    }
+
+    /** Ends a client's session, if it has one: its will goes out, the rest is deleted. */
+    void end(Client client) {
+        publishWill(client);
+        deadlines.set(client.id, Long.MAX_VALUE);
+        shard.clients().remove(client.id);
+        DurableSession session = client.session;
+        if (session != null) { // out of the trie, before anything may be refused
+            client.session = null;
+            for (Subscription subscription : session.subscriptions().values()) {
+                shard.trie().unsubscribe(client.requireSubscriber(), subscription.filter());
+            }
+            session.end();
+            count--;
+            shard.metrics().sessions.decrementAndGet();
+            shard.sessionQuota().count(client);
+        }
+        SessionRow willRow = client.willRow;
+        client.willRow = null;
+        if (willRow != null && shard.journal().isOpen()) {
+            shard.journal().append(new SessionRemoved(willRow.session())); // its will was dropped
+        }
+        if (session != null) {
+            cleanup.clear(session);
+        }
+    }
+
+    /**
+     * Another connection replaces the client's: its will is due, unless it turns out that the
+     * client had said goodbye.
+     */
+    void replaced(Client client) {
+        if (shard.settings().isClustered()) {
+            SessionRow due = takeWill(client, 0);
+            if (due != null) {
+                replacedWills.await(due);
+            }
+        } else {
+            publishWill(client);
+        }
+    }
+
+    /** A connection that is not the client's any more has ended. */
+    void replacedEnded(long attachment, boolean dropWill) {
+        replacedWills.ended(attachment, dropWill);
+    }
+
+    /** True if the connection's will goes out: it has ended, and does not come back. */
+    boolean isSpent(long caller) {
+        return wills.isSpent(caller);
+    }
+
+    /** Publishes the will of a client, if it has one. */
+    private void publishWill(Client client) {
+        SessionRow due = takeWill(client, shard.now());
+        if (due != null) {
+            wills.publish(due);
+        }
+    }
+
+    /**
+     * The will of a client gets a row of its own: what the session does next is free. In a cluster
+     * that row says that the connection has ended: whoever leads next does not take it back.
+     *
+     * @param nowMillis when a live connection without a session ended, or 0 if it was replaced
+     */
+    private @Nullable SessionRow takeWill(Client client, long nowMillis) {
+        DurableSession session = client.session;
+        if (session != null) {
+            SessionRow due = takeWill(session);
+            shard.sessionQuota().count(client);
+            return due;
+        }
+        SessionRow known = client.willRow;
+        if (known == null || !known.hasWill()) {
+            return null;
+        }
+        SessionRow row = StoredWills.read(shard, known);
+        client.willRow = null;
+        if (shard.settings().isClustered()) {
+            row = row.live() ? row.detached(nowMillis, 0) : row;
+            shard.journal().append(new SessionSaved(row, false));
+        }
+        return row;
+    }
+
+    private @Nullable SessionRow takeWill(DurableSession session) {
+        if (!session.row().hasWill()) {
+            return null;
+        }
+        SessionRow row = StoredWills.read(shard, session.row());
+        SessionRow due = row.willOnly(nextSession++);
+        Journal journal = shard.journal();
+        journal.append(new SessionSaved(due, true));
+        session.replace(row.withoutWill());
+        journal.append(new SessionSaved(session.row(), false));
+        return due;
+    }
+
+    private DurableSession restored(SessionRow row) {
+        return DurableSession.restored(row, shard.queues(), shard.settings().queue(row.clientId()));
+    }
+
+    private void host(Client client, DurableSession session) {
+        client.session = session;
+        client.subscriber = new DurableSubscriber(shard.deliveryLoop(), client, session);
+        count++;
+        shard.metrics().sessions.incrementAndGet();
+    }
+
+    private ClientEffects effects(Client client) {
+        return new ClientEffects(shard, client);
+    }
+}

@@ -1,0 +1,75 @@
+package io.carillon.shard.queue;
+
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.state.ShardContext;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Exactly-once messages and wills that can't be stored for now, as the disk has no room: they wait
+ * in their order until it has. To refuse them would end their exchange, and what others got of it
+ * would come to them again when it is repeated. Bounded in bytes; what is beyond is refused after
+ * all. On the shard's loop.
+ */
+public final class DeferredPublications {
+    private static final long BYTES_MAX = 16L << 20;
+    private static final int OVERHEAD_BYTES = 256;
+    private static final long LOOK_MILLIS = 100;
+
+    private final ShardContext shard;
+    private final BooleanSupplier room;
+    private final Queue<Held> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+
+    private record Held(Runnable task, int bytes) {}
+
+    /**
+     * None waits.
+     *
+     * @param room true if messages can be stored
+     */
+    public DeferredPublications(ShardContext shard, BooleanSupplier room) {
+        this.shard = shard;
+        this.room = room;
+    }
+
+    /** True if a message has to wait now, and may: {@link #add} is to be called. */
+    public boolean concerns(Publication publication) {
+        return publication.sequence() != null
+                && shard.journal().isOpen()
+                && (!waiting.isEmpty() || !room.getAsBoolean())
+                && waitingBytes + bytes(publication)
+                        <= Math.min(BYTES_MAX, shard.settings().memoryBytesMax());
+    }
+
+    /** The task stores it, or fails as it does if nothing can be stored any more. */
+    public void add(Publication publication, Runnable task) {
+        if (waiting.isEmpty()) {
+            shard.schedule(LOOK_MILLIS, this::look);
+        }
+        int bytes = bytes(publication);
+        waitingBytes += bytes;
+        waiting.add(new Held(task, bytes));
+    }
+
+    private void look() {
+        run();
+        if (!waiting.isEmpty()) {
+            shard.schedule(LOOK_MILLIS, this::look);
+        }
+    }
+
+    /** Lets those go for which there is room, or all if another one leads from now on. */
+    public void run() {
+        while (!waiting.isEmpty() && (room.getAsBoolean() || !shard.journal().isOpen())) {
+            Held first = waiting.remove();
+            waitingBytes -= first.bytes();
+            first.task().run();
+        }
+    }
+
+    private static int bytes(Publication publication) {
+        return OVERHEAD_BYTES + publication.message().bytes();
+    }
+}

@@ -1,0 +1,346 @@
+package io.carillon.shard.queue;
+
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.PublishSequence;
+import io.carillon.record.Queued;
+import io.carillon.session.DropRecord;
+import io.carillon.session.DurableSession;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.Journal;
+import io.carillon.topic.Target;
+import io.carillon.topic.Targets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Puts publications into the queues of durable sessions: one record for all of a turn. */
+public final class QueueWriter {
+    private final ShardContext shard;
+    private final SendScheduler scheduler;
+    private final DeduplicationTable deduplication;
+
+    /** What waits for the newest record, if anything that was queued does. */
+    private Waiting waiting = new Waiting(-1);
+
+    private int publicationsWaiting;
+
+    public QueueWriter(
+            ShardContext shard, SendScheduler scheduler, DeduplicationTable deduplication) {
+        this.shard = shard;
+        this.scheduler = scheduler;
+        this.deduplication = deduplication;
+    }
+
+    /** A receiver with the place of its message. */
+    private record Placed(Client client, DurableSession session, long seq) {}
+
+    /** A publisher that waits. */
+    private record Told(@Nullable Receipt receipt, ReasonCode outcome) {}
+
+    /** The receivers and publishers that wait for one record. */
+    private final class Waiting {
+        private final long record;
+        private final List<Placed> placed = new ArrayList<>();
+        private final List<Told> told = new ArrayList<>();
+
+        Waiting(long record) {
+            this.record = record;
+        }
+
+        void durable() {
+            publicationsWaiting -= told.size();
+            for (Placed each : placed) {
+                each.session().outbox().committed(each.seq());
+                scheduler.wake(each.client());
+            }
+            told.forEach(each -> done(each.receipt(), each.outcome()));
+        }
+
+        void failed() {
+            deduplication.forget();
+            publicationsWaiting -= told.size();
+            told.forEach(each -> done(each.receipt(), shard.journal().failure()));
+        }
+    }
+
+    /** Queues the publication for those targets and tells the receipt once that is durable. */
+    public void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
+        if (areOfFormerLeadership(targets)) {
+            done(receipt, ReasonCode.USE_ANOTHER_SERVER); // may be this one, after another match
+            return;
+        }
+        Target member = sharedMember(targets);
+        if (isKnown(publication, sharedFilter(member), receipt)) {
+            return;
+        }
+        if (member != null && isGone(member)) {
+            TopicFilter filter = Objects.requireNonNull(member.sharedFilter());
+            redispatch(publication, filter, member.subscriber().clientId(), receipt);
+            return;
+        }
+        PublishSequence sequence = publication.sequence();
+        if (!hasRoom()) {
+            shard.metrics().refused.increment();
+            refused(publication, targets);
+            done(receipt, shard.journal().failure());
+            return;
+        }
+        boolean atOnce = sequence != null && shard.settings().queue().dropOldest();
+        shard.queues().begin(publication.message(), targets.size() > 1, atOnce);
+        List<Placed> placed = new ArrayList<>(targets.size());
+        boolean full = false;
+        for (Target[] chunk : targets.chunks()) {
+            for (Target candidate : chunk) {
+                Target target = candidate.forPublisher(publication.publisherId());
+                if (target != null
+                        && target.subscriber() instanceof DurableSubscriber subscriber
+                        && !subscriber.session().ended()) {
+                    full |= !place(publication, target, subscriber, placed);
+                }
+            }
+        }
+        ReasonCode outcome = full ? ReasonCode.QUOTA_EXCEEDED : ReasonCode.SUCCESS;
+        if (placed.isEmpty()) {
+            tell(receipt, outcome);
+            return;
+        }
+        if (sequence != null) {
+            shard.queues().add(deduplication.takes(sequence, sharedFilter(member)));
+        }
+        shard.metrics().queued.add(placed.size());
+        await(placed, new Told(receipt, outcome));
+    }
+
+    /** True if it is here by that way, or was and its receiver has it: then the receipt is told. */
+    public boolean isKnown(
+            Publication publication, @Nullable String sharedFilter, @Nullable Receipt receipt) {
+        PublishSequence sequence = publication.sequence();
+        if (sequence == null || !deduplication.isKnown(sequence, sharedFilter)) {
+            return false;
+        }
+        shard.metrics().duplicates.increment();
+        tell(receipt, ReasonCode.SUCCESS);
+        return true;
+    }
+
+    /** True unless the disk is nearly full, or too much waits for it. */
+    public boolean hasRoom() {
+        return shard.journal().takesMore()
+                && shard.diskSpace().mayGrow(shard.number())
+                && publicationsWaiting < shard.settings().waitingMax();
+    }
+
+    /** Why there is no room, for people; null if there is. */
+    public @Nullable String obstacle() {
+        if (hasRoom()) {
+            return null;
+        }
+        String disk = shard.diskSpace().fullDisk();
+        return shard.diskSpace().mayGrow(shard.number()) || disk == null
+                ? shard.journal().refusal()
+                : disk;
+    }
+
+    private void await(List<Placed> placed, Told told) {
+        Journal journal = shard.journal();
+        if (waiting.record != journal.newest()) {
+            Waiting next = new Waiting(journal.newest());
+            waiting = next;
+            journal.whenDurable(next::durable, next::failed);
+        }
+        waiting.placed.addAll(placed);
+        waiting.told.add(told);
+        publicationsWaiting++;
+    }
+
+    /** Sends or queues for one receiver; false if its queue is full and refuses. */
+    private boolean place(
+            Publication publication,
+            Target target,
+            DurableSubscriber subscriber,
+            List<Placed> placed) {
+        Client client = subscriber.client();
+        DurableSession session = subscriber.session();
+        QoS qos = publication.qos().min(target.qos()); // [MQTT-3.8.4-8]
+        boolean retain = publication.retain() && target.retainAsPublished(); // [MQTT-3.3.1-12]
+        ClientEffects effects = new ClientEffects(shard, client);
+        if (!qos.acknowledged()) {
+            if (subscriber.online() && !session.outbox().holdsQos0()) {
+                if (!effects.congested()) {
+                    effects.send(
+                            new Publish(
+                                    publication.message(),
+                                    qos,
+                                    retain,
+                                    false,
+                                    0,
+                                    target.identifiers(),
+                                    0));
+                    effects.flush();
+                    seen(publication, client);
+                } else {
+                    shard.metrics().droppedOffline.increment();
+                    drop(client, publication, qos, DropRecord.Reason.SLOW_READER);
+                    missed(publication, client, session);
+                }
+                return true;
+            }
+            // QoS 1 and 2 wait for a client that is not there [MQTT3-3.1.2-5].
+            if (!subscriber.online() && !shard.settings().qos0WhileOffline()) {
+                shard.metrics().droppedOffline.increment();
+                drop(client, publication, qos, DropRecord.Reason.OFFLINE);
+                return true;
+            }
+        }
+        TopicFilter shared = target.sharedFilter();
+        Queued queued =
+                session.outbox()
+                        .offer(
+                                publication.message(),
+                                qos,
+                                retain,
+                                target.identifiers(),
+                                shared == null ? null : shared.text(),
+                                effects);
+        if (queued == null) {
+            shard.metrics().queueFull.increment();
+            drop(client, publication, qos, DropRecord.Reason.QUEUE_FULL);
+            missed(publication, client, session);
+            return false;
+        }
+        shard.queues().add(session.row().session(), queued);
+        placed.add(new Placed(client, session, queued.seq()));
+        seen(publication, client);
+        return true;
+    }
+
+    private void drop(Client client, Publication publication, QoS qos, DropRecord.Reason reason) {
+        shard.decided(client, publication.message().topic(), qos, reason);
+    }
+
+    private void refused(Publication publication, Targets targets) {
+        targets.forEach(
+                target -> {
+                    if (target.subscriber() instanceof DurableSubscriber subscriber) {
+                        QoS qos = publication.qos().min(target.qos());
+                        drop(subscriber.client(), publication, qos, DropRecord.Reason.NOT_STORED);
+                    }
+                });
+    }
+
+    private static void seen(Publication publication, Client client) {
+        Client.Feed feed = client.feed;
+        if (feed != null && publication.retain()) {
+            feed.seen(publication.message().topic());
+        }
+    }
+
+    private void missed(Publication publication, Client client, DurableSession session) {
+        if (publication.retain() && client.isConnected()) {
+            RetainedFeed.of(shard, client, session, scheduler)
+                    .missed(publication.message().topic());
+        }
+    }
+
+    /** The one target of a message that came by a shared subscription, or null. */
+    private static @Nullable Target sharedMember(Targets targets) {
+        if (targets.size() == 1) {
+            for (Target[] chunk : targets.chunks()) {
+                for (Target target : chunk) {
+                    return target.sharedFilter() == null ? null : target;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** True if these were found before this node led the shard anew: all of them, then. */
+    private static boolean areOfFormerLeadership(Targets targets) {
+        for (Target[] chunk : targets.chunks()) {
+            if (chunk.length > 0) {
+                return chunk[0].subscriber() instanceof DurableSubscriber subscriber
+                        && subscriber.hasLeft();
+            }
+        }
+        return false;
+    }
+
+    private static @Nullable String sharedFilter(@Nullable Target member) {
+        TopicFilter filter = member == null ? null : member.sharedFilter();
+        return filter == null ? null : filter.text();
+    }
+
+    private static boolean isGone(Target member) {
+        return member.subscriber() instanceof DurableSubscriber subscriber
+                && subscriber.session().ended();
+    }
+
+    /**
+     * Nobody here is a member any more: another one gets it. It is known here once that one has it,
+     * since it may come again when a member is back.
+     */
+    public void redispatch(
+            Publication publication,
+            TopicFilter sharedFilter,
+            String leavingClientId,
+            @Nullable Receipt receipt) {
+        Receipt handedOn =
+                new Receipt() {
+                    @Override
+                    public void done(ReasonCode outcome) {
+                        shard.loop()
+                                .execute(
+                                        () ->
+                                                handedOn(
+                                                        publication,
+                                                        sharedFilter,
+                                                        outcome,
+                                                        receipt));
+                    }
+
+                    @Override
+                    public boolean isCurrent() {
+                        return receipt == null || receipt.isCurrent();
+                    }
+                };
+        shard.publisher().get().redispatch(publication, sharedFilter, leavingClientId, handedOn);
+    }
+
+    private void handedOn(
+            Publication publication,
+            TopicFilter sharedFilter,
+            ReasonCode outcome,
+            @Nullable Receipt receipt) {
+        PublishSequence sequence = publication.sequence();
+        if (sequence == null || outcome.isError() || !shard.journal().isOpen()) {
+            done(receipt, outcome);
+            return;
+        }
+        shard.queues().add(deduplication.takes(sequence, sharedFilter.text()));
+        Runnable told = () -> done(receipt, outcome);
+        shard.journal().whenDurable(told, told);
+    }
+
+    /** Tells a receipt once everything so far is durable. */
+    private void tell(@Nullable Receipt receipt, ReasonCode outcome) {
+        shard.journal()
+                .whenDurable(
+                        () -> done(receipt, outcome),
+                        () -> done(receipt, shard.journal().failure()));
+    }
+
+    private static void done(@Nullable Receipt receipt, ReasonCode outcome) {
+        if (receipt != null) {
+            receipt.done(outcome);
+        }
+    }
+}

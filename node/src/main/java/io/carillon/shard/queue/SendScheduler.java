@@ -1,0 +1,100 @@
+package io.carillon.shard.queue;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.DurableSession;
+import io.carillon.session.Outbox;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.ShardStopped;
+import java.util.LinkedHashSet;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends what durable sessions have for their clients: once per turn and client, however much came.
+ */
+public final class SendScheduler {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    private final ShardContext shard;
+    private final LinkedHashSet<Client> due = new LinkedHashSet<>();
+
+    public SendScheduler(ShardContext shard) {
+        this.shard = shard;
+    }
+
+    /** Something may be sent to this client before the turn ends. */
+    public void wake(Client client) {
+        if (client.isConnected()) {
+            if (due.isEmpty()) {
+                shard.loop().atTurnEnd(this::run);
+            }
+            due.add(client);
+        }
+    }
+
+    private void run() {
+        List<Client> now = List.copyOf(due);
+        due.clear();
+        long nowMillis = shard.clock().earliestMillis();
+        for (Client client : now) {
+            DurableSession session = client.session;
+            if (session == null || !client.isConnected()) {
+                continue;
+            }
+            try {
+                ClientEffects effects = new ClientEffects(shard, client);
+                session.outbox().sendQueued(nowMillis, effects);
+                effects.flush();
+                if (shard.queues().isMemoryFull()) {
+                    forgetReadAhead();
+                }
+                settle(client, session);
+                Client.Feed feed = client.feed;
+                if (feed != null) {
+                    feed.resume();
+                }
+            } catch (RuntimeException e) {
+                boolean lost =
+                        e instanceof ShardStopped
+                                && shard.journal().failure() == ReasonCode.USE_ANOTHER_SERVER;
+                LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
+                ClientChannel channel = client.channel;
+                if (channel != null && !lost) {
+                    channel.close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, message(e));
+                }
+            }
+        }
+    }
+
+    /** Of all clients: those that read slowly keep what they have, and would leave no room. */
+    private void forgetReadAhead() {
+        for (Client client : shard.clients().values()) {
+            DurableSession session = client.session;
+            if (session != null) {
+                session.outbox().forgetReadAhead();
+            }
+        }
+    }
+
+    /** Goes on once what is done with is durable. */
+    private void settle(Client client, DurableSession session) {
+        Outbox outbox = session.outbox();
+        if (outbox.isUnsettled()) {
+            long done = outbox.doneEver();
+            shard.journal()
+                    .whenDurable(
+                            () -> {
+                                outbox.settled(done);
+                                wake(client);
+                            });
+        }
+    }
+
+    private static String message(RuntimeException e) {
+        return e.getMessage() == null ? "the shard has stopped" : e.getMessage();
+    }
+}

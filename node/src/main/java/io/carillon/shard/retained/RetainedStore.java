@@ -1,0 +1,157 @@
+package io.carillon.shard.retained;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.RetainedRow;
+import io.carillon.record.ShardRecord.Heard;
+import io.carillon.record.ShardRecord.RetainedCleared;
+import io.carillon.record.ShardRecord.Totals;
+import io.carillon.retain.RetainedMessages;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RetainedPage;
+import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.queue.DeduplicationTable;
+import io.carillon.shard.state.ShardContext;
+import org.jspecify.annotations.Nullable;
+
+/** Sets, clears, expires and reads the retained messages of a shard. */
+public final class RetainedStore {
+    private static final int PAGE_ROWS = 256;
+    private static final long PAGE_BYTES = 256 * 1024;
+    private static final int EXPIRED_PER_TICK = 1_000;
+
+    private final ShardContext shard;
+    private final DeduplicationTable deduplication;
+
+    /** What the node's metrics have of this shard. */
+    private Totals counted = Totals.NONE;
+
+    public RetainedStore(ShardContext shard, DeduplicationTable deduplication) {
+        this.shard = shard;
+        this.deduplication = deduplication;
+    }
+
+    public void restore() {
+        shard.metrics().shardsLed.incrementAndGet();
+        count(shard.ownRetained().totals());
+    }
+
+    /** They count for whoever leads now. */
+    public void forget() {
+        shard.metrics().shardsLed.decrementAndGet();
+        count(Totals.NONE);
+    }
+
+    /** A message was published with the retain flag: it becomes its topic's, or clears it. */
+    public void retain(Publication publication, @Nullable Receipt receipt) {
+        Message message = publication.message();
+        if (!shard.journal().takesMore()) {
+            shard.metrics().refused.increment();
+            done(receipt, shard.journal().failure());
+            return;
+        }
+        ReasonCode outcome = ReasonCode.SUCCESS;
+        if (deduplication.isLate(publication)) {
+            shard.metrics().duplicates.increment();
+        } else if (message.payload().length == 0) {
+            // [MQTT-3.3.1-6] [MQTT-3.3.1-7] [MQTT3-3.3.1-11]
+            clear(message.topic(), deduplication.retained(publication));
+        } else if (!shard.diskSpace().mayGrow(shard.number())) {
+            shard.metrics().refused.increment();
+            outcome = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
+        } else if (isFull(message)) {
+            shard.metrics().refused.increment();
+            outcome = ReasonCode.QUOTA_EXCEEDED;
+        } else {
+            shard.journal()
+                    .append(
+                            shard.ownRetained()
+                                    .set(
+                                            new RetainedRow(
+                                                    message,
+                                                    publication.qos(),
+                                                    publication.author()),
+                                            deduplication.retained(publication)));
+            count(shard.ownRetained().totals());
+        }
+        ReasonCode answer = outcome;
+        shard.journal()
+                .whenDurable(
+                        () -> done(receipt, answer),
+                        () -> {
+                            deduplication.forget();
+                            done(receipt, shard.journal().failure());
+                        });
+    }
+
+    /**
+     * True if a message would exceed the limits: as a further topic, or in bytes. Of what all nodes
+     * may have, a node has the share of the shards that it leads.
+     */
+    private boolean isFull(Message message) {
+        long messages = shard.metrics().retainedMessages.get();
+        long bytes = shard.metrics().retainedBytes.get() + message.bytes();
+        ShardSettings settings = shard.settings();
+        long bytesMax = share(settings.retainedBytesMax());
+        if (messages < share(settings.retainedMessagesMax()) && bytes <= bytesMax) {
+            return false;
+        }
+        RetainedRow replaced = shard.ownRetained().get(message.topic());
+        if (replaced == null) {
+            return true;
+        }
+        // One that does not grow always fits.
+        int more = message.bytes() - replaced.message().bytes();
+        return more > 0 && bytes - replaced.message().bytes() > bytesMax;
+    }
+
+    private long share(long limit) {
+        double led = shard.metrics().shardsLed.get();
+        return (long) Math.ceil(limit * (led / shard.shardCount()));
+    }
+
+    private void clear(Topic topic, Heard heard) {
+        RetainedCleared cleared = shard.ownRetained().clear(topic, heard);
+        if (cleared != null) {
+            shard.journal().append(cleared);
+            count(shard.ownRetained().totals());
+        } else {
+            heard.received().forEach(shard.queues()::add);
+        }
+    }
+
+    private void count(Totals now) {
+        shard.metrics().retainedMessages.addAndGet(now.messages() - counted.messages());
+        shard.metrics().retainedBytes.addAndGet(now.bytes() - counted.bytes());
+        counted = now;
+    }
+
+    /** Called about once a second: deletes what has expired. */
+    public void tick() {
+        for (Topic topic :
+                shard.ownRetained().expired(shard.clock()::hasPassed, EXPIRED_PER_TICK)) {
+            clear(topic, Heard.NOTHING);
+        }
+    }
+
+    public RetainedPage read(RetainedQuery query) {
+        RetainedMessages.Page page =
+                shard.ownRetained()
+                        .read(
+                                query.filter(),
+                                query.after(),
+                                PAGE_ROWS,
+                                PAGE_BYTES,
+                                shard.clock().earliestMillis());
+        return new RetainedPage(page.rows(), query.next(page.last()));
+    }
+
+    private static void done(@Nullable Receipt receipt, ReasonCode outcome) {
+        if (receipt != null) {
+            receipt.done(outcome);
+        }
+    }
+}

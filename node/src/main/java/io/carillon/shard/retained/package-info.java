@@ -1,0 +1,5 @@
+/** Sets, expires and reads the retained messages of a shard. */
+@NullMarked
+package io.carillon.shard.retained;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package io.carillon.shard.state;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.Principal;
+import io.carillon.record.SessionRow;
+import io.carillon.session.DropHistory;
+import io.carillon.session.DropRecord;
+import io.carillon.session.DurableSession;
+import io.carillon.session.SessionBytes;
+import io.carillon.session.Watcher;
+import io.carillon.shard.api.ClientChannel;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A shard's record of a client that is connected now or has a session. On the shard's loop.
+ *
+ * <p>A client whose session ends with its connection has no {@code session} here: only who is
+ * connected, and its will.
+ */
+public final class Client implements Watcher.Party {
+    public final String id;
+
+    // For the session.
+    public @Nullable DurableSession session;
+    public @Nullable DurableSubscriber subscriber;
+    public @Nullable Feed feed;
+
+    /** Null while nothing waits for the client. */
+    public @Nullable QueueMark queueMark;
+
+    /** The stored row of a client without a durable session that has a will. */
+    public @Nullable SessionRow willRow;
+
+    /** As {@link SessionQuota} has the session. */
+    long countedBytes;
+
+    // For the attachment.
+    public long attachment;
+    public @Nullable ClientChannel channel;
+    public Principal principal = Principal.ANONYMOUS;
+    public boolean answered;
+
+    private @Nullable DropHistory dropHistory;
+
+    /** The retained messages that are on their way to the session's new subscriptions. */
+    public interface Feed {
+        /** A live message of the topic was queued. */
+        void seen(Topic topic);
+
+        /** A live message of the topic was dropped. */
+        void missed(Topic topic);
+
+        /** Goes on, if the session has room. */
+        void resume();
+    }
+
+    public Client(String id) {
+        this.id = id;
+    }
+
+    @Override
+    public String clientId() {
+        return id;
+    }
+
+    /** {@inheritDoc} Its node knows that. */
+    @Override
+    public String address() {
+        return "";
+    }
+
+    /** The client's place in the topic trie; it has a durable session. */
+    public DurableSubscriber requireSubscriber() {
+        return Objects.requireNonNull(subscriber, "no durable session");
+    }
+
+    /** It does not get a message. */
+    DropRecord decided(Topic topic, QoS qos, DropRecord.Reason reason, long nowMillis) {
+        DropHistory ring = dropHistory;
+        if (ring == null) {
+            ring = new DropHistory();
+            dropHistory = ring;
+        }
+        return ring.add(topic.name(), qos, reason, nowMillis);
+    }
+
+    /** True once there was such a message. */
+    boolean hasDecisions() {
+        return dropHistory != null;
+    }
+
+    /** What its session takes, as {@link SessionBytes} reckons; 0 if it has none. */
+    long sessionBytes() {
+        DurableSession durable = session;
+        if (durable == null) {
+            return 0;
+        }
+        return durable.bytes() + (hasDecisions() ? SessionBytes.DECISIONS_BYTES : 0);
+    }
+
+    /** The last of these, newest first. */
+    public List<DropRecord> decisions() {
+        return DropHistory.newestFirst(dropHistory);
+    }
+
+    public boolean isConnected() {
+        return channel != null;
+    }
+
+    /** The connection, once it may be told anything; else null. */
+    public @Nullable ClientChannel listening() {
+        return answered ? channel : null;
+    }
+
+    /** The stored row, or null if nothing is stored of this client. */
+    public @Nullable SessionRow row() {
+        DurableSession durable = session;
+        return durable != null ? durable.row() : willRow;
+    }
+}

@@ -1,0 +1,120 @@
+package io.carillon.shard.state;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.Queued;
+import io.carillon.record.ShardRecord;
+import io.carillon.session.DropListener;
+import io.carillon.session.DropRecord;
+import io.carillon.session.Effects;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.store.StoredQueues;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Carries out what a session's events bring about for one client: appends records, and gathers
+ * packets so that all of a turn leave in one call. Made per task; on the shard's loop.
+ */
+public final class ClientEffects implements Effects {
+    private final ShardContext shard;
+    private final Journal journal;
+    private final StoredQueues queues;
+    private final ShardMetrics metrics;
+    private final Client client;
+    private static final long BYTES_MAX = 64 * 1024;
+
+    private final List<Packet> packets = new ArrayList<>();
+    private long bytes;
+
+    public ClientEffects(ShardContext shard, Client client) {
+        this.shard = shard;
+        this.journal = shard.journal();
+        this.queues = shard.queues();
+        this.metrics = shard.metrics();
+        this.client = client;
+    }
+
+    @Override
+    public void append(ShardRecord record) {
+        journal.append(record);
+    }
+
+    @Override
+    public void done(long session, long seq) {
+        queues.done(session, seq);
+    }
+
+    @Override
+    public void dropped(Queued queued, DropListener.Cause cause) {
+        Message message = queued.message();
+        if (message != null) {
+            shard.decided(client, message.topic(), queued.qos(), DropRecord.Reason.of(cause));
+        }
+        switch (cause) {
+            case EXPIRED -> metrics.droppedExpired.increment();
+            case QUEUE_FULL -> metrics.queueFull.increment();
+            case TOO_LARGE, SLOW_READER, NOT_ALLOWED -> {} // connections see to these
+        }
+    }
+
+    @Override
+    public void released(long session, long seq) {
+        queues.release(session, seq);
+    }
+
+    @Override
+    public void send(Packet packet) {
+        packets.add(packet);
+        if (packet instanceof Publish publish) {
+            bytes += publish.message().bytes();
+            if (bytes > BYTES_MAX) {
+                flush(); // so that the connection can say that it is congested
+            }
+        }
+    }
+
+    @Override
+    public void sendAfterCommit(Packet packet) {
+        if (!journal.isBehind()) {
+            packets.add(packet);
+            return;
+        }
+        long attachment = client.attachment;
+        journal.whenDurable(
+                () -> {
+                    ClientChannel channel = client.listening();
+                    if (channel != null && client.attachment == attachment) {
+                        channel.send(List.of(packet));
+                    }
+                });
+    }
+
+    @Override
+    public void violation(ReasonCode reason, String cause) {
+        ClientChannel channel = client.channel;
+        if (channel != null) {
+            channel.close(reason, cause);
+        }
+    }
+
+    @Override
+    public boolean congested() {
+        ClientChannel channel = client.listening();
+        return channel == null || channel.congested();
+    }
+
+    /** Hands the packets gathered so far to the connection. */
+    public void flush() {
+        ClientChannel channel = client.listening();
+        if (!packets.isEmpty() && channel != null) {
+            channel.send(List.copyOf(packets));
+        }
+        packets.clear();
+        bytes = 0;
+    }
+}

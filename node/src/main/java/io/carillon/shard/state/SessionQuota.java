@@ -1,0 +1,63 @@
+package io.carillon.shard.state;
+
+import io.carillon.shard.api.SessionLimits;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts what the durable sessions that this node leads take of its memory, and tells when they may
+ * not be more. Those that are there stay, whatever the limits. Anonymous clients are no user. Any
+ * thread; bounded by the users that have sessions.
+ */
+public final class SessionQuota {
+    private final SessionLimits limits;
+    private final AtomicLong total;
+    private final Map<String, Long> users = new ConcurrentHashMap<>();
+
+    /**
+     * No session is counted yet.
+     *
+     * @param total what metrics show
+     */
+    public SessionQuota(SessionLimits limits, AtomicLong total) {
+        this.limits = limits;
+        this.total = total;
+    }
+
+    /** The key of the limit that so many more bytes of a user exceed; null if there is room. */
+    public @Nullable String exceededBy(long more, @Nullable String user) {
+        if (total.get() + more > limits.bytesMax()) {
+            return "mqtt.sessions.maxBytes";
+        }
+        boolean isFull =
+                limits.userBytesMax() > 0
+                        && user != null
+                        && users.getOrDefault(user, 0L) + more > limits.userBytesMax();
+        return isFull ? "mqtt.sessions.maxBytesPerUser" : null;
+    }
+
+    /** The client's session is new, has changed or has ended. On the loop of its shard. */
+    public void count(Client client) {
+        count(client, client.sessionBytes());
+    }
+
+    /** Another node leads the session. On the loop of its shard. */
+    public void forget(Client client) {
+        count(client, 0);
+    }
+
+    private void count(Client client, long bytes) {
+        long more = bytes - client.countedBytes;
+        client.countedBytes = bytes;
+        total.addAndGet(more);
+        String user = client.principal.userName();
+        if (limits.userBytesMax() > 0 && user != null && more != 0) {
+            long left = users.merge(user, more, Long::sum);
+            if (left == 0) {
+                users.remove(user, left);
+            }
+        }
+    }
+}

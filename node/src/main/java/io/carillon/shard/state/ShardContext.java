@@ -1,0 +1,129 @@
+package io.carillon.shard.state;
+
+import io.carillon.loop.Loop;
+import io.carillon.loop.TimeOfDay;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.retain.RetainedMessages;
+import io.carillon.session.DropRecord;
+import io.carillon.session.Watcher;
+import io.carillon.shard.api.DiskSpace;
+import io.carillon.shard.api.PublishRights;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.store.StoredQueues;
+import io.carillon.storage.StoreView;
+import io.carillon.topic.TopicTrie;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The dependencies that the parts of one leadership share. All of it belongs to the shard's loop.
+ *
+ * @param deliveryLoop the delivery loop of this shard's subscribers in the topic trie
+ * @param ownRetained the retained messages of this shard
+ * @param retained those of all shards
+ */
+public record ShardContext(
+        int number,
+        int deliveryLoop,
+        Loop loop,
+        TimeOfDay clock,
+        Journal journal,
+        StoreView store,
+        StoredQueues queues,
+        RetainedMessages ownRetained,
+        TopicTrie trie,
+        RouteAnnouncer routeAnnouncer,
+        Supplier<ShardRouter> publisher,
+        int shardCount,
+        SessionQuota sessionQuota,
+        DiskSpace diskSpace,
+        PublishRights rights,
+        Supplier<@Nullable Watcher> watcher,
+        RetainedSource retained,
+        ShardSettings settings,
+        ShardMetrics metrics,
+        Map<String, Client> clients) {
+
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    public long now() {
+        return clock.millis();
+    }
+
+    /** A client of this shard does not get a message. */
+    public void decided(Client client, Topic topic, QoS qos, DropRecord.Reason reason) {
+        boolean isFirst = !client.hasDecisions();
+        DropRecord drop = client.decided(topic, qos, reason, now());
+        if (isFirst) {
+            sessionQuota.count(client);
+        }
+        Watcher watching = watcher.get();
+        if (watching != null) {
+            watching.decided(client, drop);
+        }
+    }
+
+    /** Runs the task on the shard's loop, if this leadership is not over by then. Any thread. */
+    public void later(Runnable task) {
+        loop.execute(() -> whileLed(task));
+    }
+
+    /** Runs the task after a while, if this leadership is not over by then. Any thread. */
+    public void schedule(long millis, Runnable task) {
+        loop.schedule(millis, () -> whileLed(task));
+    }
+
+    /**
+     * Runs the task on the shard's loop once all that was appended so far is durable, or can't
+     * become so, if this leadership is not over by then.
+     */
+    public void onceStored(Runnable task) {
+        Runnable next = () -> later(task);
+        journal.whenDurable(next, next);
+    }
+
+    /**
+     * A receipt for what this leadership publishes of what is stored: the next one publishes it
+     * again.
+     *
+     * @param then told of the outcome on the shard's loop, if this leadership is not over by then
+     */
+    public Receipt receipt(Consumer<ReasonCode> then) {
+        return new Receipt() {
+            @Override
+            public void done(ReasonCode outcome) {
+                later(() -> then.accept(outcome));
+            }
+
+            @Override
+            public boolean isCurrent() {
+                return journal.leads();
+            }
+        };
+    }
+
+    /** What the log does not take any more is for the next leader, which finds what is stored. */
+    private void whileLed(Runnable task) {
+        if (journal.leads()) {
+            try {
+                task.run();
+            } catch (ShardStopped e) {
+                LOG.info(
+                        "shard {} leaves something to its next leader: {}", number, e.getMessage());
+            }
+        }
+    }
+}

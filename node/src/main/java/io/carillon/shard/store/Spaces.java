@@ -1,0 +1,89 @@
+package io.carillon.shard.store;
+
+import io.carillon.retain.RetainedMessages;
+import io.carillon.storage.Batch;
+import io.carillon.storage.Cursor;
+import io.carillon.storage.Space;
+import io.carillon.storage.Store;
+import io.carillon.storage.StoreView;
+import java.util.List;
+
+/** The spaces of the store that shards use, and what each holds. */
+public final class Spaces {
+    /** Session number → session row. */
+    public static final Space SESSIONS = new Space("sessions");
+
+    /** Session number, filter → subscription row. */
+    static final Space SUBSCRIPTIONS = new Space("subscriptions");
+
+    /** Session number, first place → entries that came together. */
+    public static final Space QUEUES = new Space("queues");
+
+    /** Session number → how far it is done with its queue. */
+    static final Space QUEUE_STATES = new Space("queue-states");
+
+    /** Shard, block number → messages that several queues refer to. */
+    public static final Space MESSAGES = new Space("messages");
+
+    /** Shard, block number → how many rows of queues refer to it. */
+    public static final Space REFERENCES = new Space("references");
+
+    /**
+     * Session number, packet identifier → number of the QoS 2 message; identifier 0: the last
+     * number.
+     */
+    public static final Space INBOUND = new Space("inbound");
+
+    /**
+     * Shard, session number, shared filter or nothing → the newest of its QoS 2 messages that came
+     * here that way.
+     */
+    public static final Space ORIGINS = new Space("origins");
+
+    /** Shard → the next session's count. */
+    public static final Space COUNTERS = new Space("counters");
+
+    private static final byte[] BEHIND_ALL = {-1, -1, -1};
+
+    private Spaces() {}
+
+    /** Whether nobody has left anything to keep: no session, no will and no retained message. */
+    public static boolean isEmpty(StoreView store) {
+        return !hasRows(store, SESSIONS) && !hasRows(store, RetainedMessages.SPACE);
+    }
+
+    /** Deletes all state; no shard may be open. */
+    public static void clear(Store store) {
+        try (Batch batch = store.newBatch()) {
+            all().stream()
+                    .filter(space -> hasRows(store, space))
+                    .forEach(space -> batch.deleteRange(space, Keys.shard(0), BEHIND_ALL));
+            if (!batch.isEmpty()) {
+                store.write(batch);
+            }
+        }
+    }
+
+    private static boolean hasRows(StoreView store, Space space) {
+        try (Cursor cursor = store.cursor(space)) {
+            return cursor.seek(Keys.shard(0));
+        }
+    }
+
+    /** All of them, those of retained messages included. */
+    public static List<Space> all() {
+        return List.of(
+                SESSIONS,
+                SUBSCRIPTIONS,
+                QUEUES,
+                QUEUE_STATES,
+                MESSAGES,
+                REFERENCES,
+                INBOUND,
+                ORIGINS,
+                COUNTERS,
+                RetainedMessages.SPACE,
+                RetainedMessages.EXPIRIES,
+                RetainedMessages.TOTALS);
+    }
+}

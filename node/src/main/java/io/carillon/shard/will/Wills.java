@@ -1,0 +1,171 @@
+package io.carillon.shard.will;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Will;
+import io.carillon.record.Author;
+import io.carillon.record.PublishSequence;
+import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord.SessionRemoved;
+import io.carillon.record.ShardRecord.SessionSaved;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.state.ShardContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes wills that are due; in a cluster once it is durable that their connections have ended:
+ * a leader that is alone with that opinion publishes none. Each stands in a row of its own until it
+ * is stored wherever it must be [MQTT-3.1.2-8] [MQTT-3.1.2-10] [MQTT3-3.1.2-8]: a crash in between
+ * publishes it again, and nobody queues it twice. Without the will the row stays for a while; see
+ * {@link EndedConnections}.
+ */
+public final class Wills {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    private final ShardContext shard;
+    private final EndedConnections endedConnections = new EndedConnections();
+    private long ticks;
+
+    public Wills(ShardContext shard) {
+        this.shard = shard;
+    }
+
+    /**
+     * Publishes the will of a row, in a cluster once what was appended is durable, and takes it out
+     * of the row after that.
+     *
+     * @param stored stands for this will only, and says that the connection has ended
+     */
+    public void publish(SessionRow stored) {
+        SessionRow row = StoredWills.read(shard, stored);
+        Will will = row.will();
+        if (will == null) { // [MQTT3-3.1.2-12]
+            remove(row.session());
+            return;
+        }
+        due(row);
+        SharedSelection selection = selection(row, will);
+        if (shard.settings().isClustered()) {
+            // Or another leader knows better.
+            shard.journal().whenDurable(() -> route(row, will, selection));
+            return;
+        }
+        if (!selection.isEmpty()) {
+            shard.journal().flush();
+        }
+        route(row, will, selection);
+    }
+
+    /** Who gets it of shared subscriptions: at QoS 2 nobody else, though it is published again. */
+    private SharedSelection selection(SessionRow row, Will will) {
+        boolean isOnce = will.qos() == QoS.EXACTLY_ONCE;
+        if (!isOnce || !shard.journal().isOpen() || !shard.trie().hasGroups()) {
+            return SharedSelection.NONE;
+        }
+        shard.journal().flush();
+        return new StoredSelection(shard).of(row.session(), 1, will.message().topic());
+    }
+
+    private void route(SessionRow row, Will will, SharedSelection selection) {
+        if (!mayPublish(row, will)) {
+            LOG.info(
+                    "the will of client {} is not published: it may not publish to {} any more",
+                    row.clientId(),
+                    will.message().topic());
+            forget(row);
+            return;
+        }
+        shard.metrics().wills.increment();
+        // [MQTT-3.1.2-14] [MQTT-3.1.2-15] [MQTT3-3.1.2-16] [MQTT3-3.1.2-17]
+        Publication publication =
+                new Publication(
+                        will.messageAt(shard.now()),
+                        will.qos(),
+                        will.retain(),
+                        row.clientId(),
+                        0,
+                        sequence(row),
+                        will.retain() ? row.principal() : null);
+        shard.publisher().get().publish(publication, selection, shard.receipt(_ -> forget(row)));
+    }
+
+    /** Access rules may have changed since CONNECT. */
+    private boolean mayPublish(SessionRow row, Will will) {
+        return shard.rights()
+                .mayPublish(
+                        new Author(row.clientId(), row.principal()),
+                        will.message().topic(),
+                        will.qos(),
+                        will.retain());
+    }
+
+    /**
+     * What no other will is called, apart from the numbers of sessions: it has that of its
+     * connection. One of an earlier start may have been published then; in a cluster what that
+     * leader published may come last.
+     */
+    private PublishSequence sequence(SessionRow row) {
+        boolean repeat =
+                shard.settings().isClustered()
+                        || row.attachment() < shard.journal().firstAttachment();
+        return new PublishSequence(originOf(shard.number(), row.attachment()), 1, repeat);
+    }
+
+    /**
+     * A negative number for an attachment, which fills its 63 bits: no other has it, but by luck.
+     */
+    static long originOf(int shard, long attachment) {
+        long mixed = (attachment + shard * 0x9E3779B97F4A7C15L) * 0xBF58476D1CE4E5B9L;
+        mixed = (mixed ^ mixed >>> 29) * 0x94D049BB133111EBL;
+        return mixed ^ mixed >>> 32 | Long.MIN_VALUE;
+    }
+
+    /** The connection has ended, and does not come back, whatever becomes of its will. */
+    void due(SessionRow row) {
+        endedConnections.add(row.caller());
+    }
+
+    /** True if the connection's will is due or out. */
+    public boolean isSpent(long caller) {
+        return endedConnections.has(caller);
+    }
+
+    /** A will that is not due: its client had said goodbye. */
+    void drop(SessionRow row) {
+        endedConnections.remove(row.caller());
+        shard.journal().append(new SessionRemoved(row.session()));
+    }
+
+    /** Takes back what is left of a will that went out. */
+    public void restore(SessionRow row) {
+        endedConnections.keep(row.caller(), row.session(), ticks);
+    }
+
+    /** Called about once a second. */
+    public void tick() {
+        ticks++;
+        removeOld();
+    }
+
+    private void removeOld() {
+        endedConnections.takeOver(ticks).forEach(this::remove);
+    }
+
+    /** The will is out. The connection's name stays, if there is one: it may be told of again. */
+    private void forget(SessionRow row) {
+        if (!EndedConnections.isNamed(row.caller())) {
+            remove(row.session());
+        } else if (shard.journal().isOpen()) {
+            shard.journal().append(new SessionSaved(row.withoutWill(), false));
+            endedConnections.keep(row.caller(), row.session(), ticks);
+            removeOld();
+        }
+    }
+
+    private void remove(long session) {
+        if (shard.journal().isOpen()) {
+            shard.journal().append(new SessionRemoved(session));
+        }
+    }
+}

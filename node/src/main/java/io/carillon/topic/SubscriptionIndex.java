@@ -1,0 +1,77 @@
+package io.carillon.topic;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells people which subscriptions a node has; those of other nodes are not among them. Takes no
+ * lock: what changes meanwhile may be told or not.
+ */
+@AnyThread
+public final class SubscriptionIndex {
+    private final Tree tree;
+
+    SubscriptionIndex(Tree tree) {
+        this.tree = tree;
+    }
+
+    /** Hands over all subscriptions, in no order. Takes as long as there are filters. */
+    public void forEach(BiConsumer<Subscriber, Subscription> each) {
+        Deque<Node> pending = new ArrayDeque<>();
+        pending.push(tree.root());
+        while (!pending.isEmpty()) {
+            Node node = pending.pop();
+            tell(node.match(), each);
+            node.forEachChild(pending::push);
+        }
+    }
+
+    /** Hands over the subscriptions with this very filter. */
+    public void forEach(TopicFilter filter, BiConsumer<Subscriber, Subscription> each) {
+        Node node = tree.find(filter.pattern().getBytes(StandardCharsets.UTF_8));
+        if (node != null) {
+            tell(
+                    node.match(),
+                    (subscriber, subscription) -> {
+                        if (subscription.filter().equals(filter)) {
+                            each.accept(subscriber, subscription);
+                        }
+                    });
+        }
+    }
+
+    /** Hands over the subscriptions that a message to the topic matches; of groups all members. */
+    public void forEach(Topic topic, BiConsumer<Subscriber, Subscription> each) {
+        for (Walk.Found found = Walk.find(tree.root(), topic.utf8());
+                found != null;
+                found = found.next()) {
+            tell(found.match(), each);
+        }
+    }
+
+    private static void tell(@Nullable Match match, BiConsumer<Subscriber, Subscription> each) {
+        if (match == null) {
+            return;
+        }
+        for (LoopTargets deliveryLoop : match.deliveryLoops()) {
+            deliveryLoop.targets().forEach(target -> tell(target, each));
+        }
+        for (SharedGroup group : match.groups()) {
+            group.forEach(member -> tell(member, each));
+        }
+    }
+
+    private static void tell(Target target, BiConsumer<Subscriber, Subscription> each) {
+        Subscription subscription = target.subscription();
+        if (subscription != null && !(target.subscriber() instanceof RemoteSubscribers)) {
+            each.accept(target.subscriber(), subscription);
+        }
+    }
+}

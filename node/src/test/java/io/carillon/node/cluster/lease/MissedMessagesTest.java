@@ -1,0 +1,58 @@
+package io.carillon.node.cluster.lease;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.cluster.DiskId;
+import io.carillon.cluster.Incarnation;
+import io.carillon.cluster.NodeId;
+import org.junit.jupiter.api.Test;
+
+/** Connections are ended only if the others went on without this node. */
+class MissedMessagesTest {
+    private static final NodeId NODE = new NodeId("n1");
+
+    private boolean held = true;
+    private int ended;
+    private final MissedMessages missed = new MissedMessages(() -> held, () -> ended++);
+
+    private void meets(int boot) {
+        missed.met(NODE, new Incarnation(new DiskId(0, 7), boot, boot * 1_000L));
+    }
+
+    private void resume() {
+        missed.resumed();
+        held = true;
+    }
+
+    @Test
+    void whoWasGivenUpHasMissedSomething() {
+        meets(1);
+        held = false;
+        meets(1);
+        assertEquals(0, ended, "nobody can connect again yet");
+        resume();
+        assertEquals(1, ended);
+        held = false;
+        resume();
+        assertEquals(1, ended, "nobody has given it up since");
+    }
+
+    @Test
+    void aNodeThatIsNewHasNotGivenItUp() {
+        held = false;
+        meets(1);
+        meets(2);
+        resume();
+        assertEquals(0, ended);
+    }
+
+    /** That one was cut off itself, and answered nobody. */
+    @Test
+    void whoHoldsTheLeaseHasMissedNothing() {
+        meets(1);
+        meets(1);
+        held = false;
+        resume();
+        assertEquals(0, ended);
+    }
+}

@@ -1,0 +1,80 @@
+package io.carillon.node.guard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.node.guard.OverloadGuard.Relief;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** When a node takes itself for overloaded, and when no longer. */
+final class OverloadGuardTest {
+    private final EventLoopDeliveries deliveryLoops = new EventLoopDeliveries(List.of());
+    private long delayMillis;
+    private int heapPercent;
+
+    private OverloadGuard guard(long delayMax, int heapMax) {
+        return new OverloadGuard(
+                delayMax,
+                heapMax,
+                () -> TimeUnit.MILLISECONDS.toNanos(delayMillis),
+                () -> heapPercent,
+                deliveryLoops);
+    }
+
+    private void assertAfter(OverloadGuard guard, int seconds, Relief relief) {
+        for (int i = 0; i < seconds; i++) {
+            guard.check();
+        }
+        assertEquals(relief, guard.relief());
+        assertEquals(relief != Relief.NONE, deliveryLoops.refusesClients());
+        assertEquals(relief == Relief.PAUSING_PUBLISHERS, deliveryLoops.congested());
+    }
+
+    @Test
+    void refusesClientsThenPausesPublishersUntilItIsOver() {
+        OverloadGuard guard = guard(1_000, 90);
+        delayMillis = 1_000;
+        assertAfter(guard, 2, Relief.NONE);
+        assertAfter(guard, 1, Relief.REFUSING_CLIENTS);
+        assertAfter(guard, 2, Relief.REFUSING_CLIENTS);
+        assertAfter(guard, 1, Relief.PAUSING_PUBLISHERS);
+        delayMillis = 10;
+        assertAfter(guard, 2, Relief.PAUSING_PUBLISHERS);
+        assertAfter(guard, 1, Relief.NONE);
+    }
+
+    /** Just below the limit nothing begins, and nothing ends either. */
+    @Test
+    void staysAsItIsNearTheLimit() {
+        OverloadGuard guard = guard(0, 90);
+        heapPercent = 89;
+        assertAfter(guard, 10, Relief.NONE);
+        heapPercent = 90;
+        assertAfter(guard, 3, Relief.REFUSING_CLIENTS);
+        heapPercent = 85;
+        assertAfter(guard, 10, Relief.REFUSING_CLIENTS);
+        heapPercent = 80;
+        assertAfter(guard, 3, Relief.NONE);
+    }
+
+    @Test
+    void oneLongPauseIsNone() {
+        OverloadGuard guard = guard(1_000, 90);
+        for (int i = 0; i < 5; i++) {
+            delayMillis = 60_000;
+            assertAfter(guard, 2, Relief.NONE);
+            delayMillis = 0;
+            assertAfter(guard, 1, Relief.NONE);
+        }
+    }
+
+    @Test
+    void canBeSwitchedOff() {
+        OverloadGuard guard = guard(0, 0);
+        delayMillis = 60_000;
+        heapPercent = 100;
+        assertAfter(guard, 10, Relief.NONE);
+    }
+}
