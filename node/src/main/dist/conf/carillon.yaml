@@ -298,14 +298,6 @@ cluster:
   #founders: node-1, node-2, node-3
   # What fails together with this node; copies are kept in different zones
   #zone: eu-central-1a
-  # HOST:PORT at which nodes find each other; plain text, so a network of their own
-  #bind: 127.0.0.1:5701
-  # Where other nodes reach cluster.bind, if not there
-  #publicAddress: 10.0.0.1:5701
-  # HOST:PORT for messages between nodes; port 0 for a free one
-  #peerBind: 127.0.0.1:7701
-  # Where other nodes reach cluster.peerBind, if not there
-  #peerPublicAddress: 10.0.0.1:7701
   # Most bytes a second that this node sends to fill new copies of shards
   #fillBytesPerSecond: 32MiB
   # How often the copies of a shard are compared
@@ -314,6 +306,14 @@ cluster:
   #drainTimeout: 20s
   # How long clients stay connected once less than the majority is in reach
   #minorityGrace: 3s
+  # HOST:PORT at which nodes find each other; plain text, so a network of their own
+  #bind: 127.0.0.1:5701
+  # Where other nodes reach cluster.bind, if not there
+  #publicAddress: 10.0.0.1:5701
+  # HOST:PORT for messages between nodes; port 0 for a free one
+  #peerBind: 127.0.0.1:7701
+  # Where other nodes reach cluster.peerBind, if not there
+  #peerPublicAddress: 10.0.0.1:7701
   # How nodes find each other: seeds, dns or kubernetes
   #discovery: seeds
   # cluster.bind of nodes to ask, this one's may be among them; for seeds
@@ -337,10 +337,10 @@ cluster:
     #certificate: node.pem
     # PEM file of the certificate's private key
     #privateKey: node.key
-    # PEM file of the authority that signs certificates of nodes, and of nothing else
-    #authority: nodes-ca.pem
     # Password of the private key, if it is encrypted
     #privateKeyPassword: secret
+    # PEM file of the authority that signs certificates of nodes, and of nothing else
+    #authority: nodes-ca.pem
 
 # Other brokers, by a name.
 bridges:

@@ -40,7 +40,14 @@ final class AcrossNodesIT {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void messagesReachEveryNode(int qos) {
-        THREE.cluster().awaitCalm(); // QoS 0 finds no leader while it changes
+        if (qos == 0) {
+            THREE.cluster().checkWhileCalm(() -> publishAtEveryNode(qos));
+        } else {
+            publishAtEveryNode(qos);
+        }
+    }
+
+    private void publishAtEveryNode(int qos) {
         List<TestClient> subscribers = new ArrayList<>();
         for (ClusterNode node : nodes()) {
             for (ClientOptions options :

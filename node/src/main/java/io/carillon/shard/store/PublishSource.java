@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who numbers, and by which way it comes.
  *
- * @param via the shared subscription by which it comes, {@link #RETAINED}, or null: each brings a
- *     message once
+ * @param via the shared subscription by which it comes, {@code DeduplicationTable.RETAINED}, or
+ *     null: each brings a message once
  */
 public record PublishSource(long session, @Nullable String via) {}

@@ -115,6 +115,29 @@ public final class Cluster implements AutoCloseable {
         return this;
     }
 
+    /**
+     * Runs a check of QoS 0, which a shard drops while it changes its leader. On a busy machine
+     * that happens by itself, so a check that failed during an election is run once more.
+     */
+    public void checkWhileCalm(Runnable check) {
+        double before = awaitCalm().elections();
+        try {
+            check.run();
+        } catch (AssertionError e) {
+            if (elections() == before) {
+                throw e;
+            }
+            awaitCalm();
+            check.run();
+        }
+    }
+
+    private double elections() {
+        return nodes.stream()
+                .mapToDouble(n -> n.metric("carillon_shards_elections_won_total"))
+                .sum();
+    }
+
     private boolean isCalm() {
         DoubleSummaryStatistics led =
                 nodes.stream()
