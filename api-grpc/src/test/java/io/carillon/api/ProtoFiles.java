@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What is in {@code src/main/protobuf}. */
+/** The files in {@code src/main/protobuf}. */
 public final class ProtoFiles {
     private static final Path SOURCES = Path.of("src/main/protobuf");
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What a program takes from whoever starts it, by its texts: a line for each. */
+/** The inputs that a program takes from its caller, by its texts: a line for each. */
 public final class ProgramText {
     private static final Pattern OPTION = Pattern.compile("(--[a-z][a-z-]*)( [A-Z][A-Z=:,.]*\\b)?");
     private static final Pattern EXIT_CODES = Pattern.compile("Ends with [^.]*");

@@ -1,8 +1,7 @@
 package io.carillon.bench;
 
-import picocli.CommandLine.ParseResult;
-
 import java.util.List;
+import picocli.CommandLine.ParseResult;
 
 /** The options of a subcommand as text, with the defaults of those that were left out. */
 record Arguments(Subcommand command, ParseResult parsed) {

@@ -1,8 +1,7 @@
 package io.carillon.bench;
 
-import picocli.CommandLine.Model.OptionSpec;
-
 import java.util.Locale;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** An option of {@code carillon-bench}: its value's label, its description and its default. */
 enum Option {

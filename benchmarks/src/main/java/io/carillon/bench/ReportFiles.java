@@ -5,7 +5,6 @@ import io.carillon.bench.report.Machine;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.RunPicture;
 import io.carillon.config.Version;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

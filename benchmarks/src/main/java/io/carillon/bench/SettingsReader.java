@@ -2,13 +2,11 @@ package io.carillon.bench;
 
 import io.carillon.bench.client.Protocol;
 import io.carillon.bench.scenario.Settings;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the values of options and turns them into settings. */
 final class SettingsReader {

@@ -8,7 +8,6 @@ import io.carillon.bench.scenario.OnlineScenario;
 import io.carillon.bench.scenario.RetainedScenario;
 import io.carillon.bench.scenario.Scenario;
 import io.carillon.bench.scenario.WildcardsScenario;
-
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

@@ -2,11 +2,9 @@ package io.carillon.bench;
 
 import io.carillon.bench.transport.TlsSettings;
 import io.carillon.bench.transport.TransportSettings;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the options of TLS and WebSocket. */
 final class TransportReader {

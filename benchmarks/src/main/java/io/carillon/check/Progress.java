@@ -4,7 +4,6 @@ import io.carillon.check.history.Event;
 import io.carillon.check.judge.Recovery;
 import io.carillon.check.judge.RecoveryTracker;
 import io.carillon.check.load.LoadContext;
-
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -6,7 +6,6 @@ import io.carillon.check.load.LoadContext;
 import io.carillon.compare.CompareException;
 import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
-
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.carillon.check;
 
 import io.carillon.compare.CompareException;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

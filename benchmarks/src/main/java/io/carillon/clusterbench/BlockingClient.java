@@ -18,7 +18,6 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.UserProperties;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

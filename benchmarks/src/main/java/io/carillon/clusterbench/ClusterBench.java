@@ -3,7 +3,6 @@ package io.carillon.clusterbench;
 import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
 import io.carillon.nodes.Nodes;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

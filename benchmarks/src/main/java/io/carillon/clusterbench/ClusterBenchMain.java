@@ -4,10 +4,6 @@ import io.carillon.bench.cli.CommandLines;
 import io.carillon.bench.report.Machine;
 import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +12,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** The program {@code cluster}. */
 @Command(

@@ -1,7 +1,6 @@
 package io.carillon.clusterbench;
 
 import io.carillon.compare.MarkdownTable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

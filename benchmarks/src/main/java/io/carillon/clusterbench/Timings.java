@@ -4,7 +4,6 @@ import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
 import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.carillon.compare;
 
 import io.carillon.bench.report.ProcessUsage;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

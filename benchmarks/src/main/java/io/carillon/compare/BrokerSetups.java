@@ -1,7 +1,6 @@
 package io.carillon.compare;
 
 import io.carillon.config.Version;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

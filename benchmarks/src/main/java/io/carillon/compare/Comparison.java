@@ -2,7 +2,6 @@ package io.carillon.compare;
 
 import io.carillon.bench.picture.Numbers;
 import io.carillon.bench.report.ProcessUsage;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.carillon.compare;
 
 import io.carillon.bench.report.Machine;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

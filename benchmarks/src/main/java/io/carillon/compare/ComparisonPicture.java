@@ -5,7 +5,6 @@ import io.carillon.bench.picture.Numbers;
 import io.carillon.bench.picture.Palette;
 import io.carillon.bench.picture.Shape;
 import io.carillon.bench.picture.Shape.Anchor;
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,6 @@
 package io.carillon.compare;
 
 import io.carillon.bench.picture.Numbers;
-
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,6 @@
 package io.carillon.compare;
 
 import io.carillon.bench.report.Json;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

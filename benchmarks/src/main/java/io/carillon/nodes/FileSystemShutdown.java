@@ -1,7 +1,6 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
-
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;

@@ -1,7 +1,6 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

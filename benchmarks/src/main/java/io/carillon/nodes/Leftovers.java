@@ -1,7 +1,6 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,13 @@
 package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A node at an address of its own, with its folder, whether it runs or not. */
 public final class Node implements AutoCloseable {

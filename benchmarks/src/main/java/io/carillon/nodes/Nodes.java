@@ -3,7 +3,6 @@ package io.carillon.nodes;
 import io.carillon.bench.report.ProcessUsage;
 import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

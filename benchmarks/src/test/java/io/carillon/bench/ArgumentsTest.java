@@ -11,18 +11,15 @@ import io.carillon.bench.client.Protocol;
 import io.carillon.bench.scenario.Settings;
 import io.carillon.bench.transport.TlsSettings;
 import io.carillon.bench.transport.TransportSettings;
-
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
 import picocli.CommandLine.ParseResult;
-
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
 
 final class ArgumentsTest {
 

@@ -3,14 +3,11 @@ package io.carillon.bench;
 import io.carillon.bench.cli.CommandFacts;
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
-
-import org.junit.jupiter.api.Test;
-
-import picocli.CommandLine;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Scripts that call {@code carillon-bench} go on working. */
 final class ReleasedBenchTest {

@@ -8,13 +8,11 @@ import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.compare.CompareException;
-
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.nio.file.Path;
-import java.util.List;
 
 class CheckOptionsTest {
     private static final String PROGRAM = "src/main/dist/bin/carillon-check";

@@ -6,14 +6,11 @@ import io.carillon.check.campaign.CampaignMain;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
-
-import org.junit.jupiter.api.Test;
-
-import picocli.CommandLine;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Scripts that call {@code carillon-check} go on working. */
 final class ReleasedCheckTest {

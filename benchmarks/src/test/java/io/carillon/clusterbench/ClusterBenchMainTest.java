@@ -3,7 +3,6 @@ package io.carillon.clusterbench;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.bench.cli.CommandFacts;
-
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -4,12 +4,10 @@ import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
-
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Scripts that call {@code compare} go on working. */
 final class ReleasedCompareTest {

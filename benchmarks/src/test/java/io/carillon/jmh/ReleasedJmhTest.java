@@ -4,14 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 
 /** Scripts that call {@code carillon-jmh} go on working: its own option, and those of JMH. */
 final class ReleasedJmhTest {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The outcome of a step of authentication. */
 public sealed interface AuthResult {
-    /** What decides: the client is let in or not. */
+    /** A result that decides: the client is let in or not. */
     sealed interface Final extends AuthResult {}
 
     /**

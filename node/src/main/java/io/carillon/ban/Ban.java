@@ -27,7 +27,7 @@ public record Ban(
     private static final int FORMAT = 1;
     private static final int USUAL_BYTES = 64;
 
-    /** What somebody is known by, with the word for it on disk, to other nodes and in the API. */
+    /** The kinds of ban, with the word for each on disk, to other nodes and in the API. */
     public enum Kind {
         CLIENT("CLIENT"),
         USER("USER"),

@@ -44,7 +44,7 @@ public final class Bans implements BanCheck {
 
     private volatile Index index = Index.of(List.of());
 
-    /** Where a log-in is looked up. Immutable. */
+    /** The index in which a log-in is looked up. Immutable. */
     private record Index(
             Map<String, Ban> clients,
             Map<String, Ban> users,

@@ -14,7 +14,7 @@ public record BridgeState(
         AtomicReference<Status> last, LongAdder failures, DirectionCounts out, DirectionCounts in) {
 
     /**
-     * What has happened last.
+     * The last event.
      *
      * @param here whether this node runs the bridge
      * @param connected whether both brokers are connected

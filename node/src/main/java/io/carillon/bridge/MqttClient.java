@@ -38,7 +38,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
 
     private static final int PRIVATE_BRIDGE = 0x80;
 
-    /** Who uses the connection; told on the event loop. */
+    /** The user of the connection; told on the event loop. */
     interface User {
         /** It is open: CONNECT can be sent. */
         void opened(MqttClient client);

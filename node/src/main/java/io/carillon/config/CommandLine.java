@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 public record CommandLine(
         Action action, Optional<Path> file, List<String> sets, List<String> gone, boolean yes) {
-    /** What is asked for; of several, the last of these. */
+    /** The requested action; of several, the last of these. */
     public enum Action {
         RUN,
         RECOVER_ALONE,

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Writes keys as nested YAML, one after the other; keys of one parent must come together. */
 final class YamlWriter {
-    /** Which lines begin with {@code #}, so that they show a key without setting it. */
+    /** Selects the lines that begin with {@code #}, so that they show a key without setting it. */
     enum Style {
         ACTIVE,
         KEY_COMMENTED,

@@ -1,7 +1,7 @@
 /**
- * The configuration: records that are read once at start and validated as a whole. Each record
- * declares its keys beside its fields; that one table gives parsing, validation, the messages, the
- * printed configuration and the reference file {@code conf/carillon.yaml}.
+ * The configuration, read once at start and validated as a whole. Each key is declared once, in a
+ * {@code schema.KeyGroup}; parsing, validation, the messages, the printed configuration and the
+ * reference file {@code conf/carillon.yaml} follow from that.
  *
  * <p>A setting is text with an origin until {@link io.carillon.config.schema.Values} reads it by
  * its key: sources ({@code YamlSource}, {@code EnvironmentSource}, {@code SetSource}) make

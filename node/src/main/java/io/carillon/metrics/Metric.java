@@ -263,7 +263,7 @@ public enum Metric {
     LOOP_FAILURES(COUNTER, "loop.failures", "Tasks of loops that threw"),
     LOG_LINES_LOST(COUNTER, "log.lines.lost", "Log lines left out: standard output is too slow");
 
-    /** How a number moves. */
+    /** The kind of a metric. */
     public enum Kind {
         /** Only grows, from 0 at the start of the process. */
         COUNTER,

@@ -57,7 +57,7 @@ public final class Main {
         }
     }
 
-    /** What is done to the data of a node that is stopped; returns the exit status. */
+    /** A command on the data of a stopped node; returns the exit status. */
     private interface Command {
         int run() throws StartException;
     }

@@ -34,7 +34,7 @@ public sealed interface PeerMessage
     }
 
     /**
-     * What one shard is to do with a publication, or the node for its transient subscribers.
+     * The task of one shard for a publication, or of the node for its transient subscribers.
      *
      * @param shard the shard, or {@link #TRANSIENTS}
      * @param number among all that the sender sends there; 0 if it may be lost
@@ -74,7 +74,7 @@ public sealed interface PeerMessage
     }
 
     /**
-     * What became of a {@link Publishing}.
+     * The outcome of a {@link Publishing}.
      *
      * @param outcome the worst of all parts
      * @param elsewhere the shards that the node does not lead, or {@link Part#TRANSIENTS} if

@@ -29,10 +29,10 @@ public sealed interface SessionMessage extends PeerMessage {
         long call();
     }
 
-    /** What a new leader asks all nodes. */
+    /** A new leader's question to all nodes, and their answer. */
     sealed interface ReattachRound extends OfShard {}
 
-    /** What a node asks all leaders. */
+    /** A node's question to all leaders, and their answer. */
     sealed interface Audit extends OfShard {}
 
     /** A connection asks to be the one of its client id; see {@code AttachRequest}. */

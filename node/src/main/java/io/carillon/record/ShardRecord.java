@@ -34,7 +34,7 @@ public sealed interface ShardRecord {
     record SubscriptionRemoved(long session, String filter) implements ShardRecord {}
 
     /**
-     * What a turn changed in the queues of the shard's sessions: one record, whatever came.
+     * A turn's changes in the queues of the shard's sessions: one record, whatever came.
      *
      * @param block messages that several entries refer to, by their number from 1; may be empty
      * @param blockReferences how many chunks have such entries; 0 if the block is not stored
@@ -76,7 +76,7 @@ public sealed interface ShardRecord {
      */
     record Received(long session, @Nullable String via, TakenNumbers taken) {}
 
-    /** What the shard had of an exactly-once publisher is too old to be asked for. */
+    /** The shard's record of an exactly-once publisher is too old to be asked for. */
     record OriginForgotten(long session, @Nullable String via) implements ShardRecord {}
 
     /** A QoS 2 PUBLISH of the session's client was taken. */
@@ -101,7 +101,7 @@ public sealed interface ShardRecord {
             implements ShardRecord {}
 
     /**
-     * What was heard of publishers.
+     * The numbers that were heard of publishers.
      *
      * @param atMillis when, in milliseconds since the epoch
      */

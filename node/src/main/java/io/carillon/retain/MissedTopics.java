@@ -20,7 +20,7 @@ public final class MissedTopics {
     private final LinkedHashSet<Topic> topics = new LinkedHashSet<>(0);
 
     /**
-     * What is to be looked up.
+     * The topics to look up.
      *
      * @param subscription for which it is
      * @param filter the topic alone

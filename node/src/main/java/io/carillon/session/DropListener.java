@@ -4,7 +4,7 @@ package io.carillon.session;
 @FunctionalInterface
 public interface DropListener {
 
-    /** Why a message is dropped. */
+    /** The reason why a message is dropped. */
     enum Cause {
         /** The queue of the client is full. */
         QUEUE_FULL,

@@ -10,7 +10,7 @@ import io.carillon.mqtt.packet.QoS;
  * @param lastMillis when it happened last, in milliseconds since the epoch
  */
 public record DropRecord(String topic, QoS qos, Reason reason, long times, long lastMillis) {
-    /** What was decided. Those of drops are named as in the metrics. */
+    /** The reason for the drop. Those of drops are named as in the metrics. */
     public enum Reason {
         QUEUE_FULL("queue-full"),
         EXPIRED("expired"),

@@ -50,7 +50,7 @@ public final class FailoverReplay {
     /** What the client is done with, and the leader may not know since it is new. */
     private final Map<Integer, ReasonCode> doneBefore = new HashMap<>(0);
 
-    /** What is due next. */
+    /** The packet that is due next. */
     private enum Due {
         PUBACK,
         PUBREC,

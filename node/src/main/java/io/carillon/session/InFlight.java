@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A place in the send window; taken and freed again and again. */
 final class InFlight {
-    /** What the client owes next. */
+    /** The packet that the client owes next. */
     enum Awaits {
         PUBACK,
         PUBREC,

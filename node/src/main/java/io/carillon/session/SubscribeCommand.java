@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record SubscribeCommand(int packetId, List<Item> items) implements SessionCommand {
 
-    /** What becomes of one filter. */
+    /** The decision on one filter. */
     public sealed interface Item {}
 
     /** The filter is taken, at the QoS that its options say. */

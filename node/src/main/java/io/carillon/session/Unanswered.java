@@ -27,7 +27,7 @@ final class Unanswered {
 
     private record Key(Answer answer, int packetId) {}
 
-    /** What was asked. */
+    /** A request of the client. */
     private sealed interface Asked {
         record ByPacket(Packet packet) implements Asked {}
 

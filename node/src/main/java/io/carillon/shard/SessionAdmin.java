@@ -44,7 +44,7 @@ public final class SessionAdmin {
     }
 
     /**
-     * What can be told of a client without looking anything up.
+     * The facts about a client that need no look-up.
      *
      * @param durable whether it has a durable session
      */
@@ -59,7 +59,7 @@ public final class SessionAdmin {
     public record Waiting(Brief client, long bytes) {}
 
     /**
-     * What was found in a part of a shard's sessions.
+     * The findings in a part of a shard's sessions.
      *
      * @param last true if no part follows
      */

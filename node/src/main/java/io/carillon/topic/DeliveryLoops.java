@@ -6,9 +6,9 @@ package io.carillon.topic;
  * lives but a {@link RemoteSubscribers} each. A node that is alone has the first two kinds only.
  *
  * <p>Subscribers that other nodes hear of together are a <em>party</em>: all transient ones are
- * one, the durable ones of each shard are another. Stand-ins belong to none.
+ * one, the durable ones of each shard are another. Remote subscribers belong to none.
  *
- * @param eventLoops how many delivery loops event loops have
+ * @param eventLoops how many event loops there are
  * @param shards how many shards there are
  */
 public record DeliveryLoops(int eventLoops, int shards) {
@@ -17,7 +17,7 @@ public record DeliveryLoops(int eventLoops, int shards) {
 
     private static final int NO_PARTY = -1;
 
-    /** What a delivery loop stands for. */
+    /** The kinds of delivery loop. */
     public enum Kind {
         /** An event loop with its transient subscribers. */
         EVENT_LOOP,

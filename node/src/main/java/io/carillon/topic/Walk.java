@@ -10,7 +10,7 @@ final class Walk {
     /** A branch to come back to: a node and where in the topic its children start. */
     private record Pending(Node node, int from, @Nullable Pending next) {}
 
-    /** What one filter contributes to the match of a topic, and what the others do. */
+    /** The contribution of one filter to the match of a topic, and that of the others. */
     record Found(Match match, @Nullable Found next) {}
 
     private Walk() {}

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 @AnyThread
 public final class FileWatch implements AutoCloseable {
-    /** What a file looks like from outside; null if it can't be seen. */
+    /** A file's attributes; null if it can't be seen. */
     private record Look(FileTime modified, long bytes, @Nullable Object fileKey) {}
 
     private final List<Path> files;

@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which addresses count as one. */
+/** Tests which addresses count as one. */
 final class AddressGroupsTest {
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** What operators do with clients, their sessions and queues, at whatever node they ask. */
+/** Tests what operators do with clients, their sessions and queues, at whatever node they ask. */
 @OnOneAndThreeNodes
 final class AdminClientsIT {
     private static final int ADMINISTRATIVE_ACTION = 0x98;

@@ -40,7 +40,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What operators do with subscriptions and messages, at whatever node they ask. */
+/** Tests what operators do with subscriptions and messages, at whatever node they ask. */
 @OnOneAndThreeNodes
 final class AdminMessagesIT {
     private final Broker broker;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who is let in without a password. */
+/** Tests who is let in without a password. */
 final class AnonymousAuthenticatorTest {
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which client ids users may have. */
+/** Tests which client ids users may have. */
 final class ClientIdRuleTest {
 
     @ParameterizedTest

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
-/** Who is held off after five wrong passwords a minute, and who is not. */
+/** Tests who is held off after five wrong passwords a minute, and who is not. */
 final class FailedAttemptsTest {
     private static final String HERE = "192.0.2.1";
     private static final String THERE = "192.0.2.2";

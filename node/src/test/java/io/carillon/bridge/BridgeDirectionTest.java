@@ -20,7 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How packets of one broker become packets at the other. */
+/** Tests how packets of one broker become packets at the other. */
 final class BridgeDirectionTest {
     private final DirectionCounts counts = new DirectionCounts();
     private final BridgeDirection direction =

@@ -13,9 +13,9 @@ import java.net.Socket;
 import java.util.concurrent.Semaphore;
 
 /**
- * How many messages a second pass a bridge: {@code PORT REMOTE-PORT COUNT} publishes so many at QoS
- * 1 to {@code rate/x} at one broker and counts them at the other, three times. A bridge with the
- * topics {@code rate/# out 1} has to be connected.
+ * Measures how many messages a second pass a bridge: {@code PORT REMOTE-PORT COUNT} publishes so
+ * many at QoS 1 to {@code rate/x} at one broker and counts them at the other, three times. A bridge
+ * with the topics {@code rate/# out 1} has to be connected.
  */
 final class BridgeRate {
     private static final int ROUNDS = 3;

@@ -25,9 +25,9 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * What a client library would cost: {@code own|hivemq PORT REMOTE-PORT} passes on {@code rate/#} of
- * one broker to the other at QoS 1, each message acknowledged when the other one has it, until it
- * is ended. {@link BridgeRate} sends messages through it.
+ * Measures what a client library would cost: {@code own|hivemq PORT REMOTE-PORT} passes on {@code
+ * rate/#} of one broker to the other at QoS 1, each message acknowledged when the other one has it,
+ * until it is ended. {@link BridgeRate} sends messages through it.
  */
 final class ClientRate implements MqttClient.User {
     private static final int WINDOW = 500;

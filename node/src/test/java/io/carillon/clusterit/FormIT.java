@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who becomes a cluster with whom, and when it is one. */
+/** Tests who becomes a cluster with whom, and when it is one. */
 @WithClusters
 final class FormIT {
     @RegisterExtension static final RunningCluster THREE = RunningCluster.three();

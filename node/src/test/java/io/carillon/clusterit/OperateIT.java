@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator does with nodes and shards, by calls to any node. */
+/** Tests what an operator does with nodes and shards, by calls to any node. */
 @WithClusters
 final class OperateIT {
     private static final int USE_ANOTHER_SERVER = 0x9C;

@@ -2,8 +2,8 @@ package io.carillon.clusterit;
 
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.recovery.Comeback;
 import io.carillon.recovery.Place;
+import io.carillon.recovery.Reconnector;
 import io.carillon.testing.ClientEvent;
 import io.carillon.testing.RawClient;
 import io.carillon.testing.RawConnection;
@@ -71,7 +71,7 @@ final class Sessions {
         long until = System.nanoTime() + RawConnection.DEADLINE.toNanos();
         while (true) {
             try {
-                if (!Comeback.connect(client, place)) {
+                if (!Reconnector.connect(client, place)) {
                     throw new AssertionError("the broker has forgotten " + own);
                 }
                 exchange(client, own);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may connect, by what is configured and what is not. */
+/** Tests who may connect, by what is configured and what is not. */
 final class AuthConfigTest {
     @TempDir static Path folder;
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** What is an item in YAML is one value. */
+/** Tests that an item in YAML is one value. */
 final class ItemsTest {
     private static final String BRIDGE =
             """

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is refused, and what the message says. */
+/** Tests what is refused, and what the message says. */
 final class ProblemsTest {
 
     @Test

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Where settings come from, and which one wins. */
+/** Tests where settings come from, and which one wins. */
 final class SourcesTest {
     private static final String FILE =
             """

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is allowed and named at start, because it is probably not meant. */
+/** Tests what is allowed and named at start, because it is probably not meant. */
 final class WarningsTest {
 
     @ParameterizedTest

@@ -9,7 +9,7 @@ package io.carillon.conformance;
  */
 record Statement(Standard standard, String number, Side side, String summary, String exemption) {
 
-    /** Whom a statement binds. */
+    /** The side that a statement binds. */
     enum Side {
         SERVER,
         CLIENT,

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Where what operators get lies. */
+/** The places of the files that operators get. */
 final class Project {
     private static final Path NODE = node();
 

@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * What Helm makes of the chart in {@code helm/carillon} for one set of values.
+ * Helm's rendering of the chart in {@code helm/carillon} for one set of values.
  *
  * @param objects those that Kubernetes would be given
  */

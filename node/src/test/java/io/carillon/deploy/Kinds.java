@@ -14,7 +14,10 @@ import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What Kubernetes and the operators accept, by the classes that are made from their schemas. */
+/**
+ * The objects that Kubernetes and the operators accept, by the classes that are made from their
+ * schemas.
+ */
 final class Kinds {
     private static final String MODELS = "io.kubernetes.client.openapi.models.V";
 

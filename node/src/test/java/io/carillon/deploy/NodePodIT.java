@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the chart tells Kubernetes about a node is what it tells the node. */
+/** Tests that what the chart tells Kubernetes about a node is what it tells the node. */
 final class NodePodIT {
     @TempDir Path folder;
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What client and broker allow each other: messages in flight, sizes, topic aliases, ids. */
+/** Tests what client and broker allow each other: messages in flight, sizes, topic aliases, ids. */
 @OnOneAndThreeNodes
 final class LimitsIT {
     private static final int PACKET_TOO_LARGE = 0x95;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What MQTT 5.0 messages carry beside their payload. */
+/** Tests what MQTT 5.0 messages carry beside their payload. */
 @OnOneAndThreeNodes
 final class PropertiesIT {
     private static final Properties ALL =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is still there after the broker was stopped, or killed, and started again. */
+/** Tests what is still there after the broker was stopped, or killed, and started again. */
 @WithOwnNodes
 final class RestartIT {
     @TempDir Path folder;
@@ -36,7 +36,7 @@ final class RestartIT {
     private Broker broker;
     private Link link;
 
-    /** How the broker goes down. */
+    /** The ways in which the broker goes down. */
     enum Way {
         SIGTERM(Broker::restart),
         SIGKILL(Broker::killAndStart);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who guesses passwords behind a router or load balancer, where others come from as well. */
+/** Tests guessing of passwords behind a router or load balancer, where others come from as well. */
 final class GuessingTest {
     private static final int FAILURES_MAX = 3;
 

@@ -24,7 +24,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients leave behind when they go is bounded in bytes. */
+/** Tests that what clients leave behind when they go is bounded in bytes. */
 final class LeftoversTest {
     private static final int WILL_BYTES = 50_000;
     private static final int HOUR_SECONDS = 3_600;

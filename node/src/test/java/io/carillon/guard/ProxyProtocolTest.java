@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the headers of proxies say, right or wrong. */
+/** Tests what the headers of proxies say, right or wrong. */
 final class ProxyProtocolTest {
     private static final String BEHIND = "listeners.tcp.proxy.networks=127.0.0.1";
     private static final String BELIEVED = "listeners.tcp.proxy.certificates=true";

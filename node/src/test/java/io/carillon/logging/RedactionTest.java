@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What libraries write at their lower levels, and what of it is logged. */
+/** Tests what libraries write at their lower levels, and what of it is logged. */
 final class RedactionTest {
 
     @ParameterizedTest

@@ -263,7 +263,7 @@ final class SmallContainersIT {
         }
     }
 
-    /** What one of several clients does. */
+    /** The action of one of several clients. */
     private interface Deed {
         void run(int number) throws Exception;
     }

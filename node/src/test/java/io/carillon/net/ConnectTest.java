@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How a client is let in, or not. */
+/** Tests how a client is let in, or not. */
 final class ConnectTest {
     private static final Message WILL = Message.of(Topic.of("will"), new byte[] {1});
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What operators see of connections, and do with them. */
+/** Tests what operators see of connections, and do with them. */
 final class ConnectionAdminTest {
     private final TestBroker broker = new TestBroker();
     private final ConnectionAdmin admin = broker.factory.admin();

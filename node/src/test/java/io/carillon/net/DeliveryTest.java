@@ -29,7 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What reaches a client with a transient session, and in which form. */
+/** Tests what reaches a client with a transient session, and in which form. */
 final class DeliveryTest {
     private static final int NO_LIMIT = Integer.MAX_VALUE;
 

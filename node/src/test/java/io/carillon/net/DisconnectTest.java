@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How connections end, and what becomes of will and session then. */
+/** Tests how connections end, and what becomes of will and session then. */
 final class DisconnectTest {
     private final TestBroker broker = new TestBroker();
 

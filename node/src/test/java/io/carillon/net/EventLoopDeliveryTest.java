@@ -19,7 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What other threads hand to an event loop. */
+/** Tests what other threads hand to an event loop. */
 final class EventLoopDeliveryTest {
     /** P8 of what other loops hand over; above the mark their publishers pause. */
     @Test

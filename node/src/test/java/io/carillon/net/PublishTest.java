@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
-/** What clients with transient sessions publish and what they are answered. */
+/** Tests what clients with transient sessions publish and what they are answered. */
 final class PublishTest {
     private static final int NO_LIMIT = Integer.MAX_VALUE;
 

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the log says about who gets in. */
+/** Tests what the log says about who gets in. */
 final class AccessSummaryTest {
     /** A check that is never asked. */
     private static final CredentialCheck TOKENS =

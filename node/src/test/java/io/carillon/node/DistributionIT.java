@@ -28,7 +28,10 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code mvn package} leaves in {@code target/carillon}, and how its launcher finds Java. */
+/**
+ * Tests what {@code mvn package} leaves in {@code target/carillon}, and how its launcher finds
+ * Java.
+ */
 final class DistributionIT {
 
     private static final Path DISTRIBUTION = Path.of("target/carillon").toAbsolutePath();

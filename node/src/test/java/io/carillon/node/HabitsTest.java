@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 
-/** What neither the code nor its tests do, in any module that was built before this one. */
+/** Tests what neither the code nor its tests do, in any module that was built before this one. */
 final class HabitsTest {
 
     /** Read by folder: the tests of the other modules are not on this module's class path. */

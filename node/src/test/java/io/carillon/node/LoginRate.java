@@ -14,9 +14,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * How many clients log in a second, each as a user of its own: {@code users FILE COUNT} makes the
- * file of the broker, {@code PORT COUNT} logs all of them in and off, three times. The first time
- * each password is hashed, then it is remembered.
+ * Measures how many clients log in a second, each as a user of its own: {@code users FILE COUNT}
+ * makes the file of the broker, {@code PORT COUNT} logs all of them in and off, three times. The
+ * first time each password is hashed, then it is remembered.
  */
 final class LoginRate {
     private static final int AT_ONCE = 16;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the recovery refuses; what it does is shown with processes. */
+/** Tests what the recovery refuses; what it does is shown with processes. */
 class LoneRecoveryTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 

@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever feels that a disk has no room is told which disk, and by which setting. */
+/** Tests that every report of a full disk names the disk and the setting. */
 final class NearlyFullDiskTest {
     private static final String KEY = "storage.diskFreeMin";
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which files of secrets everybody on the host can read. */
+/** Tests which files of secrets everybody on the host can read. */
 final class SecretFilesTest {
     @TempDir Path folder;
 

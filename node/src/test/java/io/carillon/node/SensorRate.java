@@ -12,10 +12,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What clients of MQTT-SN cost a broker that runs. {@code PORT idle COUNT} connects so many, all by
- * one forwarder, subscribes each to a topic of its own and stays until it is ended. {@code PORT
- * publish COUNT} has 16 clients publish so many messages, at QoS 1 with one under way each, and
- * then at QoS 0, three times.
+ * Measures what clients of MQTT-SN cost a running broker. {@code PORT idle COUNT} connects so many,
+ * all by one forwarder, subscribes each to a topic of its own and stays until it is ended. {@code
+ * PORT publish COUNT} has 16 clients publish so many messages, at QoS 1 with one under way each,
+ * and then at QoS 0, three times.
  */
 final class SensorRate {
     private static final int CLIENTS = 16;

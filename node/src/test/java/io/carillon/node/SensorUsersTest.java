@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Who the clients of MQTT-SN listeners are. */
+/** Tests who the clients of MQTT-SN listeners are. */
 class SensorUsersTest {
     private static AssignedUsers users() throws ConfigException {
         List<String> settings =

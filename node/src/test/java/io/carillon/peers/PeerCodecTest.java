@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What crosses between nodes comes out as it went in, and what is damaged is found. */
+/** Tests that what crosses between nodes comes out as it went in, and what is damaged is found. */
 final class PeerCodecTest {
     private static final UserProperties USERS = UserProperties.of("a", "b", "a", "ü");
     private static final Topic TOPIC = Topic.of("a/b");

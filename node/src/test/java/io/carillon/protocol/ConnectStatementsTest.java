@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How clients are let in and turned away. */
+/** Tests how clients are let in and turned away. */
 final class ConnectStatementsTest {
     @RegisterExtension static final Node NODE = new Node();
 

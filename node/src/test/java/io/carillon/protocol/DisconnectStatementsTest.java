@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How connections end, on either side's word. */
+/** Tests how connections end, on either side's word. */
 final class DisconnectStatementsTest {
     @RegisterExtension static final Node NODE = new Node();
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How much may be under way at once. */
+/** Tests how much may be under way at once. */
 final class FlowControlTest {
     @RegisterExtension static final Node NODE = new Node("mqtt.receiveMax=2");
 

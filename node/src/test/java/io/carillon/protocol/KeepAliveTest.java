@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What happens to clients that say nothing. */
+/** Tests what happens to clients that say nothing. */
 final class KeepAliveTest {
     @RegisterExtension static final Node NODE = new Node();
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a message on its way. */
+/** Tests what becomes of a message on its way. */
 final class PublishStatementsTest {
     @RegisterExtension static final Node NODE = new Node();
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is kept for those who subscribe later. */
+/** Tests what is kept for those who subscribe later. */
 final class RetainStatementsTest {
     @RegisterExtension static final Node NODE = new Node();
 

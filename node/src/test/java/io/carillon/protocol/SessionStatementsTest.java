@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How sessions begin, go on over connections, and end. */
+/** Tests how sessions begin, go on over connections, and end. */
 final class SessionStatementsTest {
     @RegisterExtension static final Node NODE = new Node();
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients ask for, for sessions of both lifetimes. */
+/** Tests what clients ask for, for sessions of both lifetimes. */
 final class SubscribeStatementsTest {
     @RegisterExtension static final Node NODE = new Node();
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What becomes of a will. */
+/** Tests what becomes of a will. */
 final class WillStatementsTest {
     @RegisterExtension static final Node NODE = new Node();
 

@@ -3,7 +3,7 @@ package io.carillon.recovery;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/** Where the broker is at the moment, if it is up. Any thread. */
+/** The broker's current address, if it is up. Any thread. */
 final class BrokerPlace implements Place {
     private static final long DEADLINE_NANOS = TimeUnit.SECONDS.toNanos(90);
 

@@ -2,7 +2,7 @@ package io.carillon.recovery;
 
 import java.net.InetSocketAddress;
 
-/** Where clients find their broker. Any thread. */
+/** The address at which clients find their broker. Any thread. */
 public interface Place {
     /** Where to try next; waits while there is nowhere. */
     InetSocketAddress next() throws InterruptedException;

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /** Publishes the numbers 0, 1, 2… and keeps book of those that were acknowledged. */
-final class Publishing implements Survivor.Turn {
+final class Publishing implements ReconnectingClient.Turn {
     private static final int WINDOW = 16;
     private static final Duration PATIENCE = Duration.ofMillis(200);
     private static final Duration STEP = Duration.ofMillis(10);

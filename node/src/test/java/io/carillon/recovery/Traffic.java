@@ -30,14 +30,14 @@ public final class Traffic {
     private final int perSecondMax;
     private final Semaphore acknowledgements = new Semaphore(0);
     private final List<RawClient> clients = new ArrayList<>();
-    private final List<Survivor> publishing = new ArrayList<>();
-    private final List<Survivor> subscribing = new ArrayList<>();
+    private final List<ReconnectingClient> publishing = new ArrayList<>();
+    private final List<ReconnectingClient> subscribing = new ArrayList<>();
 
     // By topic.
     private final Map<String, Publishing> numbers = new LinkedHashMap<>();
     private final Map<String, QoS> levels = new LinkedHashMap<>();
 
-    private final Map<RawClient, Book> books = new LinkedHashMap<>();
+    private final Map<RawClient, DeliveryRecord> books = new LinkedHashMap<>();
     private final Publishing states;
 
     /**
@@ -62,7 +62,7 @@ public final class Traffic {
         away.disconnect();
         for (MqttVersion version : VERSIONS) {
             RawClient client = subscriber("subscriber-" + version, version);
-            subscribing.add(new Survivor(client, place, books.get(client)));
+            subscribing.add(new ReconnectingClient(client, place, books.get(client)));
         }
         for (MqttVersion version : VERSIONS) {
             for (QoS qos : List.of(QoS.AT_LEAST_ONCE, QoS.EXACTLY_ONCE)) {
@@ -80,20 +80,20 @@ public final class Traffic {
             throws IOException, InterruptedException {
         RawClient client = connected(name, version);
         client.subscribe("number/#", QoS.EXACTLY_ONCE);
-        books.put(client, new Book(name));
+        books.put(client, new DeliveryRecord(name));
         return client;
     }
 
     private void publish(String name, MqttVersion version, Publishing turns)
             throws IOException, InterruptedException {
-        publishing.add(new Survivor(connected(name, version), place, turns));
+        publishing.add(new ReconnectingClient(connected(name, version), place, turns));
     }
 
     private RawClient connected(String name, MqttVersion version)
             throws IOException, InterruptedException {
         RawClient client = RawClient.durable(name, version);
         clients.add(client);
-        Comeback.connect(client, place);
+        Reconnector.connect(client, place);
         return client;
     }
 
@@ -101,8 +101,8 @@ public final class Traffic {
     public void awaitAcknowledgements(int count) throws InterruptedException {
         acknowledgements.drainPermits();
         boolean any = acknowledgements.tryAcquire(1, FIRST_SECONDS, TimeUnit.SECONDS);
-        publishing.forEach(Survivor::check);
-        subscribing.forEach(Survivor::check);
+        publishing.forEach(ReconnectingClient::check);
+        subscribing.forEach(ReconnectingClient::check);
         if (!any) {
             throw new AssertionError("no acknowledgement within " + FIRST_SECONDS + " s");
         }
@@ -121,8 +121,8 @@ public final class Traffic {
     public void end() {
         states.finish();
         numbers.values().forEach(Publishing::finish);
-        publishing.forEach(Survivor::join);
-        subscribing.forEach(Survivor::end);
+        publishing.forEach(ReconnectingClient::join);
+        subscribing.forEach(ReconnectingClient::end);
     }
 
     /** Checks what every subscriber got, the one that was away included, and what is retained. */
@@ -130,8 +130,8 @@ public final class Traffic {
         Map<String, Integer> due = new LinkedHashMap<>();
         numbers.forEach(
                 (topic, turns) -> due.put(topic, turns.sent() - turns.refused().cardinality()));
-        for (Map.Entry<RawClient, Book> each : books.entrySet()) {
-            if (!Comeback.connect(each.getKey(), place)) {
+        for (Map.Entry<RawClient, DeliveryRecord> each : books.entrySet()) {
+            if (!Reconnector.connect(each.getKey(), place)) {
                 throw new AssertionError("the broker has forgotten a session");
             }
             each.getValue().complete(each.getKey(), due);

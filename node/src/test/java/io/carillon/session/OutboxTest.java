@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OutboxTest {
     private SessionBench bench = SessionBench.of(16);
 
-    /** Where a session stands when its messages are to be sent. */
+    /** The state of a session when its messages are to be sent. */
     enum Story {
         ONLINE,
         QUEUED_WHILE_OFFLINE,

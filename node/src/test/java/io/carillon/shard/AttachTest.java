@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who is the one connection of a client id, and which session it gets. */
+/** Tests who is the one connection of a client id, and which session it gets. */
 class AttachTest {
     private TestNode node = TestNode.start();
 

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What comes in one turn is one row of a queue, and is done with one by one. */
+/** Tests that what comes in one turn is one row of a queue, and is done with one by one. */
 final class ChunksTest {
     private TestNode node = TestNode.start(1, TestNode.SETTINGS);
 

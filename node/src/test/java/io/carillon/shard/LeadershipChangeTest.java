@@ -42,7 +42,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a shard tells others and the trie while its leadership comes and goes. */
+/** Tests what a shard tells others and the trie while its leadership comes and goes. */
 class LeadershipChangeTest {
     private static final String FILTER = "a/+";
     private static final Topic TOPIC = Topic.of("a/b");

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What the clients of a model published, to whom that was promised, and whether it came. */
+/**
+ * Records what the clients of a model published, to whom that was promised, and whether it came.
+ */
 final class ModelHistory {
     private final List<ModelClient> clients;
     private final Map<Long, Published> published = new LinkedHashMap<>();

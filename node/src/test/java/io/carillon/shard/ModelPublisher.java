@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a model client publishes, and keeps until the broker took it over. */
+/** Publishes for a model client, and keeps each message until the broker took it over. */
 final class ModelPublisher {
     private record Sent(long number, Publication publication, boolean released) {}
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** What a start reads, and what it finds again. */
+/** Tests what a start reads, and what it finds again. */
 class RestartTest {
     /** A start reads sessions and subscriptions, never queues: their length does not matter. */
     @Test

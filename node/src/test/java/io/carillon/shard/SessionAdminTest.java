@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What operators see of sessions, and do with them. */
+/** Tests what operators see of sessions, and do with them. */
 final class SessionAdminTest {
     private TestNode node = TestNode.start();
 

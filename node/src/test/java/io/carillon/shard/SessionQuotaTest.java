@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What durable sessions may take of a node's memory. */
+/** Tests what durable sessions may take of a node's memory. */
 final class SessionQuotaTest {
     /** Of the user "user", with a client id of one character. */
     private static final long SESSION_BYTES = 768 + 4 + 1;

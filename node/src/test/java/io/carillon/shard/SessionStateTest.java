@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What a shard tells of a session to those who ask why something did not arrive. */
+/** Tests what a shard tells of a session to those who ask why something did not arrive. */
 class SessionStateTest {
     private static final Message LIKE = TestNode.message("a", "x");
 

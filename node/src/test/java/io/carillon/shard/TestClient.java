@@ -42,7 +42,9 @@ final class TestClient {
         this.id = id;
     }
 
-    /** How a client connects; a durable session without will, resumed if there is one. */
+    /**
+     * The options of a client's CONNECT; a durable session without will, resumed if there is one.
+     */
     record Options(
             @Nullable String userName,
             boolean cleanStart,

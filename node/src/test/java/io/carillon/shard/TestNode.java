@@ -258,7 +258,7 @@ final class TestNode {
         loops.forEach(loop -> assertEquals(0, loop.failures(), loop.name()));
     }
 
-    /** What a publisher is told. */
+    /** Records what a publisher is told. */
     static final class TestReceipt implements Receipt {
         private @Nullable ReasonCode outcome;
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is kept while the machine's clock is wrong, and ends once it is right. */
+/** Tests what is kept while the machine's clock is wrong, and ends once it is right. */
 class WrongClockTest {
     private static final Duration YEAR = Duration.ofDays(365);
 

@@ -29,7 +29,7 @@ final class Chaos {
     /** Until when a disk hangs: what its node leads may be given away as late as that. */
     private long hangsUntilMillis = lastMillis;
 
-    /** What a cluster is put through. */
+    /** The faults that a cluster is put through. */
     enum Strength {
         /**
          * All nodes live on and reach each other: leaders change, connections break, nodes are

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a client keeps of its session: exchanges of both directions, until they are over. */
+/** A client's own state of its session: exchanges of both directions, until they are over. */
 final class ClientSession {
     private static final int WINDOW = 15;
     private static final int PACKET_ID_MAX = 60_000;

@@ -3,8 +3,8 @@ package io.carillon.simulation;
 import java.util.Map;
 
 /**
- * What is retained comes after SUBACK, if the client asked for it and nothing goes on; or else what
- * has been published in its place.
+ * Checks that retained messages come after SUBACK, if the client asked for them and nothing goes
+ * on; or else what has been published in its place.
  */
 final class FeedCheck {
     private static final long FEED_MILLIS = 1_000;
@@ -24,7 +24,7 @@ final class FeedCheck {
     }
 
     /** A SUBACK has come just now: all that was retained before comes, or what is by then. */
-    void begin(Profile.Wish wish, Conn over) {
+    void begin(Profile.Wish wish, SimConnection over) {
         long nowMillis = world.now();
         begun++;
         int number = begun;
@@ -32,7 +32,7 @@ final class FeedCheck {
         world.in(FEED_MILLIS, () -> judge(wish, over, nowMillis, number));
     }
 
-    private void judge(Profile.Wish wish, Conn over, long sinceMillis, int number) {
+    private void judge(Profile.Wish wish, SimConnection over, long sinceMillis, int number) {
         boolean isJudged =
                 number == begun // or what came for this one is forgotten, and comes again
                         && over.equals(client.connection())

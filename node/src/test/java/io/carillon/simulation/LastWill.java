@@ -2,7 +2,7 @@ package io.carillon.simulation;
 
 /** The will of one connection, and what must become of it. */
 final class LastWill {
-    /** What must become of a will. */
+    /** The expected fate of a will. */
     enum Fate {
         /** It may come, or not: its client is connected, or nobody can tell. */
         UNDECIDED,

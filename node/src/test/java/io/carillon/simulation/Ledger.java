@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** All messages that clients published, and what became of them. */
 final class Ledger {
 
-    /** What a message is to do. */
+    /** The purpose of a message. */
     enum Kind {
         PASS,
         BE_RETAINED,

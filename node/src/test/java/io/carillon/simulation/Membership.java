@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who each node takes for there, as a membership protocol would find out: late, each at its own
+ * Each node's list of members, as a membership protocol would find it out: late, each at its own
  * time, and only groups in which all reach each other.
  */
 final class Membership {

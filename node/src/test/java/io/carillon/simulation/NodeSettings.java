@@ -7,7 +7,7 @@ import io.carillon.net.connection.ClientLimits;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.ShardSettings;
 
-/** How nodes are set up: as shipped where time allows, faster where seeds would take too long. */
+/** The settings of nodes: as shipped where time allows, faster where seeds would take too long. */
 final class NodeSettings {
     static final int SHARDS = 4;
     static final int SHARD_LOOPS = 2;

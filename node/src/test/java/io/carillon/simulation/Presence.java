@@ -32,13 +32,13 @@ final class Presence {
     private final Ledger ledger;
     private final Profile profile;
     private @Nullable Absence absence;
-    private @Nullable Conn conn;
+    private @Nullable SimConnection conn;
 
     /** The one that {@link #conn} is to replace, until that is let in. */
-    private @Nullable Conn replaced;
+    private @Nullable SimConnection replaced;
 
     /** The last one that was let in, and when: as nodes know, before the client does. */
-    private @Nullable Conn newest;
+    private @Nullable SimConnection newest;
 
     private long newestMillis;
     private boolean accepted;
@@ -46,7 +46,7 @@ final class Presence {
     private int connections;
     private long askedMillis;
 
-    /** How a connection ends. */
+    /** The ways in which a connection ends. */
     enum Leaving {
         GOODBYE,
         /** And the session is to end with it; 5.0 only. */
@@ -64,7 +64,7 @@ final class Presence {
     }
 
     /** The connection that the client listens to, let in or not. */
-    @Nullable Conn connection() {
+    @Nullable SimConnection connection() {
         return conn;
     }
 
@@ -74,7 +74,7 @@ final class Presence {
 
     /** A connection to that node; a former one is the server's to end, and nobody listens to it. */
     void connect(SimNode node, SimClient client, boolean withCleanStart) {
-        Conn former = conn;
+        SimConnection former = conn;
         if (former != null) {
             ended(former, Leaving.VANISH);
         }
@@ -85,14 +85,14 @@ final class Presence {
         if (absence != null) {
             absence.attempt(clean);
         }
-        Conn next = new Conn(world, node, client, connections);
+        SimConnection next = new SimConnection(world, node, client, connections);
         conn = next;
         Log.say(world, next + " connects to " + node + (clean ? ", clean" : ""));
         next.send(profile.connect(clean, next.name));
     }
 
     void leave(Leaving how) {
-        Conn now = conn;
+        SimConnection now = conn;
         if (now == null) {
             return;
         }
@@ -120,14 +120,14 @@ final class Presence {
     }
 
     /** The server has closed it, or is gone. */
-    void closed(Conn which) {
+    void closed(SimConnection which) {
         Log.say(world, which + " is closed");
         if (which.equals(conn)) {
             ended(which, Leaving.VANISH);
         }
     }
 
-    private void ended(Conn which, Leaving how) {
+    private void ended(SimConnection which, Leaving how) {
         boolean wasIn = accepted;
         conn = null;
         accepted = false;
@@ -150,7 +150,8 @@ final class Presence {
      * one that dies may not have told it, and one that was out of reach may have been taken for
      * gone before, with its connections.
      */
-    private void goodbyeHeard(Conn which, @Nullable LastWill will, @Nullable Absence forGood) {
+    private void goodbyeHeard(
+            SimConnection which, @Nullable LastWill will, @Nullable Absence forGood) {
         if (which.goodbyeMillis() >= 0
                 && world.isSteadySince(which.goodbyeMillis() - Absence.STEADY_MILLIS)) {
             if (will != null) {
@@ -163,7 +164,7 @@ final class Presence {
     }
 
     /** A node has let that connection in. */
-    void letIn(Conn which) {
+    void letIn(SimConnection which) {
         if (newest == null || newest.number < which.number) {
             newest = which;
             newestMillis = world.now();
@@ -171,14 +172,14 @@ final class Presence {
     }
 
     /** A node says something on that connection, which is on its way. */
-    void told(Conn which, Packet packet) {
+    void told(SimConnection which, Packet packet) {
         if (packet instanceof Puback ack
                 && ack.packetId() == PROBE.packetId()
                 && newest != null
                 && newest.isOpenAtServer()) {
             world.bad("P2: " + which + " is answered, and " + newest + " was in before it asked");
         }
-        Conn other = newest;
+        SimConnection other = newest;
         if (other != null
                 && which.number < other.number
                 && newestMillis < world.now()

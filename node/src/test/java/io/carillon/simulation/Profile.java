@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Who a client is, and what it wants.
+ * A client's identity and subscriptions.
  *
  * @param expirySeconds 0 for a session that ends with its connection, {@link #LASTING} for one that
  *     outlives the run; all that 3.1.1 knows is these two

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What users can hold us to, checked on what clients saw. */
+/** Checks the guarantees on what clients saw. */
 final class Promises {
     private static final long LATE_MILLIS = 2_000;
     private static final int MISSING_MAX = 3;
@@ -179,11 +179,11 @@ final class Promises {
     }
 
     private void connections() {
-        Map<String, Conn> open = new HashMap<>();
-        for (Conn conn : world.conns) {
+        Map<String, SimConnection> open = new HashMap<>();
+        for (SimConnection conn : world.conns) {
             if (conn.isOpenAtServer()) {
                 String id = conn.name.substring(0, conn.name.indexOf('#'));
-                Conn other = open.put(id, conn);
+                SimConnection other = open.put(id, conn);
                 if (other != null) {
                     world.bad("P2: both are connected: " + other + " and " + conn);
                 }

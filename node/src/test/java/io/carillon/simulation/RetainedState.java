@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What may be retained, by what was published. */
+/** The messages that may be retained, by what was published. */
 final class RetainedState {
     private final Ledger ledger;
 

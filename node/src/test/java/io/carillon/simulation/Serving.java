@@ -31,7 +31,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** What one start of a node has for clients: its event loop, their connections and the shards. */
+/** The clients' side of one start of a node: its event loop, their connections and the shards. */
 final class Serving {
     private static final ListenerInfo LISTENER =
             new ListenerInfo(

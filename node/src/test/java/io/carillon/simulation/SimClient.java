@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client that keeps to the standard: what it is told to do, and what comes of it. Its {@link
  * Presence} is its connection, {@link ClientSession} what is under way, {@link Subscriptions} what
- * it may expect, {@link Book} what it got.
+ * it may expect, {@link DeliveryRecord} what it got.
  */
 final class SimClient {
     final Profile profile;
     final Subscriptions subscriptions;
-    final Book book;
+    final DeliveryRecord book;
     private final World world;
     private final Ledger ledger;
     private final Presence presence;
@@ -36,7 +36,7 @@ final class SimClient {
         this.ledger = ledger;
         this.profile = profile;
         this.subscriptions = new Subscriptions(world, ledger, profile);
-        this.book = new Book(world, ledger, profile, subscriptions);
+        this.book = new DeliveryRecord(world, ledger, profile, subscriptions);
         this.presence = new Presence(world, ledger, profile);
         this.kept = new ClientSession(world);
         this.feeds = new FeedCheck(world, ledger, this);
@@ -50,7 +50,7 @@ final class SimClient {
         return presence.isIn();
     }
 
-    @Nullable Conn connection() {
+    @Nullable SimConnection connection() {
         return presence.connection();
     }
 
@@ -87,17 +87,17 @@ final class SimClient {
     }
 
     /** The server has closed it, or is gone. */
-    void closed(Conn which) {
+    void closed(SimConnection which) {
         presence.closed(which);
     }
 
     /** A node has let that connection in; the client does not know yet. */
-    void letIn(Conn which) {
+    void letIn(SimConnection which) {
         presence.letIn(which);
     }
 
     /** A node says something on that connection; the client does not know yet. */
-    void told(Conn which, Packet packet) {
+    void told(SimConnection which, Packet packet) {
         presence.told(which, packet);
     }
 
@@ -129,14 +129,14 @@ final class SimClient {
     }
 
     private void send(Packet packet) {
-        Conn conn = connection();
+        SimConnection conn = connection();
         if (conn != null) {
             conn.send(packet);
         }
     }
 
     /** A packet has come over that connection. */
-    void received(Conn from, Packet packet) {
+    void received(SimConnection from, Packet packet) {
         if (!from.equals(connection())) {
             return; // this client has another by now
         }
@@ -159,7 +159,7 @@ final class SimClient {
         }
     }
 
-    private void connack(Connack connack, Conn from) {
+    private void connack(Connack connack, SimConnection from) {
         if (connack.reason() != ReasonCode.SUCCESS) {
             Log.say(world, from + " is refused: " + connack.reason());
             return; // it is closed next
@@ -177,7 +177,7 @@ final class SimClient {
         kept.unanswered(from).forEach(this::send);
     }
 
-    private void suback(Suback suback, Conn from) {
+    private void suback(Suback suback, SimConnection from) {
         Log.say(world, from + " has SUBACK " + suback.reasons());
         Profile.Wish wish = subscriptions.subscribed(suback);
         if (wish == null) {

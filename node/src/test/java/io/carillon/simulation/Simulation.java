@@ -20,10 +20,10 @@ final class Simulation {
     private final Ledger ledger = new Ledger();
     private final Promises promises;
     private final Chaos chaos;
-    private final Crowd crowd;
+    private final ClientDriver crowd;
 
     /**
-     * What came of a run.
+     * The outcome of a run.
      *
      * @param trace a hash over all that was sent and when
      * @param bad broken promises; empty if all is well
@@ -46,7 +46,7 @@ final class Simulation {
         membership = new Membership(world, net, nodes);
         maps = new SharedMaps(world, net, nodes);
         chaos = new Chaos(world, net, membership, nodes, strength);
-        crowd = new Crowd(world, ledger, nodes);
+        crowd = new ClientDriver(world, ledger, nodes);
         promises = new Promises(world, ledger, crowd.clients());
         for (int i = 0; i < count; i++) {
             nodes.add(new SimNode(this, world, i));

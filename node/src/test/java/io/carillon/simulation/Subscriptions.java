@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client asked for, and since when that promises it messages, or forbids them: a time of
- * each subscription from SUBSCRIBE to UNSUBACK, in which it is owed what came from SUBACK to
+ * A client's subscriptions, and since when they promise or forbid it messages: a time of each
+ * subscription from SUBSCRIBE to UNSUBACK, in which it is owed what came from SUBACK to
  * UNSUBSCRIBE.
  */
 final class Subscriptions {

@@ -16,7 +16,7 @@ final class World {
     final ManualClock clock = new ManualClock(1_000_000_000L);
     final MockTicker ticker = Ticker.newMockTicker();
     final List<String> bad = new ArrayList<>();
-    final List<Conn> conns = new ArrayList<>();
+    final List<SimConnection> conns = new ArrayList<>();
 
     /** Since when nothing is disturbed and all nodes serve; far in the future while that isn't. */
     private long quietSince = Long.MAX_VALUE;

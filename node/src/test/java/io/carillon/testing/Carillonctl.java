@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 public record Carillonctl(String address, Path home, Program program) {
 
-    /** What {@link Main#run} is. */
+    /** The signature of {@link Main#run}. */
     public interface Program {
         int run(
                 Map<String, String> environment,

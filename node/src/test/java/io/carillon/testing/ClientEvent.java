@@ -3,7 +3,7 @@ package io.carillon.testing;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.ReasonCode;
 
-/** What a client learns from its broker. */
+/** An event that a client gets from its broker. */
 public sealed interface ClientEvent {
 
     /** A message came; copies of a QoS 2 message that the protocol tells apart are left out. */

@@ -4,8 +4,8 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * What it may cost to read something from outside: who sends a few bytes must not take much memory
- * or time by them.
+ * Bounds the cost of reading something from outside: who sends a few bytes must not take much
+ * memory or time by them.
  */
 public final class Cost {
     private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -1,6 +1,6 @@
 package io.carillon.topic;
 
-/** Whether a filter matches a topic, by the standard's text, level by level and slowly. */
+/** Matches a filter with a topic by the standard's text, level by level and slowly. */
 final class NaiveTopics {
     private NaiveTopics() {}
 

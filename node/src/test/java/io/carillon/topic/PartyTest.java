@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a trie with peers tells of its parties, while stand-ins come and go beside them. */
+/** Tests what a trie with peers tells of its parties, while stand-ins come and go beside them. */
 class PartyTest {
     private static final DeliveryLoops LANES = new DeliveryLoops(2, 2);
     private static final String[] FILTERS = {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What nodes of an earlier release have stored, as a file of this repository.
+ * The data that nodes of an earlier release have stored, as a file of this repository.
  *
  * @param format from 1; a new one for each release that stores something else
  * @param nodes how many: those of a cluster, or one

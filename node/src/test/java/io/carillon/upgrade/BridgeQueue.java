@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * What waits for another broker that was never reached while it was stored. When it is found that
- * broker is the node itself, which gets it under other topics.
+ * Messages that wait for another broker that was never reached while they were stored. When it is
+ * found that broker is the node itself, which gets it under other topics.
  */
 final class BridgeQueue implements Part {
     private static final Login SUBSCRIBER = Login.durable("behind-the-bridge");

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which fields of records have said something among all records that were looked at: one that is
+ * The fields of records that have had a value among all records that were looked at: one that is
  * always null, 0, false or empty could be left out when it is written, and nobody would notice. Of
  * an enum each constant counts.
  */

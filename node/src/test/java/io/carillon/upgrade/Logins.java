@@ -29,7 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Who may log in and do what: users with hashes of all kinds, tokens, access rules, operators. */
+/** Users and their rights: users with hashes of all kinds, tokens, access rules, operators. */
 final class Logins implements Part {
     static final String PASSWORD = "hunter2";
 

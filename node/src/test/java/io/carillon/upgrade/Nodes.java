@@ -73,7 +73,7 @@ final class Nodes implements AutoCloseable {
         cluster.awaitReady();
     }
 
-    /** What is done with nodes. */
+    /** A use of nodes. */
     interface Use {
         void with(Nodes nodes) throws IOException;
     }

@@ -39,7 +39,7 @@ public final class GuardedClock implements TimeOfDay {
     private volatile State state;
 
     /**
-     * What is known of the clock, by how much it is ahead of the monotonic one.
+     * The known state of the clock, by how much it is ahead of the monotonic one.
      *
      * @param steady when it had been steady for minutes, or at the start
      * @param seen when it was last read

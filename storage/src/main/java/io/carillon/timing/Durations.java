@@ -40,7 +40,7 @@ public final class Durations {
     private final AtomicLongArray cells = new AtomicLongArray(BOUNDS_NANOS.length + 2);
 
     /**
-     * What was counted so far.
+     * The counts so far.
      *
      * @param boundsSeconds the longest duration of each class but the last, which has no bound
      * @param counts of each class; one more than there are bounds

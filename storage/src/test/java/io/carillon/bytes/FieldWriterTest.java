@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written is what is read. */
+/** Tests that what is written is what is read. */
 final class FieldWriterTest {
 
     /** However small it begins, it grows. */

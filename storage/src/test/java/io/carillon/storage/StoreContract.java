@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every store does. */
+/** The tests that every store passes. */
 public abstract class StoreContract {
     protected static final Space A = new Space("a");
     protected static final Space B = new Space("b");

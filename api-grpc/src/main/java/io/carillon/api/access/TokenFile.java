@@ -30,7 +30,7 @@ public final class TokenFile {
     private static final Pattern LINE =
             Pattern.compile("(\\S{1,128})\\s+(\\S+)\\s+(\\p{XDigit}{64})");
 
-    /** What a token stands for. */
+    /** The holder of a token. */
     record Holder(String name, Role role) {}
 
     private record Read(FileTime changed, Map<String, Holder> holders) {}

@@ -30,7 +30,7 @@ import picocli.CommandLine.ParentCommand;
 final class BanCommand {
     @ParentCommand Carillonctl ctl;
 
-    /** Whom it is about. */
+    /** The subject of a ban. */
     static final class Whom {
         @Option(names = "--client", paramLabel = "ID", description = "A client id.")
         @Nullable String client;

@@ -37,7 +37,7 @@ final class Restoration {
     private final Path backup;
 
     /**
-     * What was done.
+     * The outcome of a restoration.
      *
      * @param replaced where the former data is, if there was any
      */

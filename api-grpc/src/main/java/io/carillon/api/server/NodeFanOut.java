@@ -22,7 +22,7 @@ final class NodeFanOut {
     private static final long TIMEOUT_MILLIS = 5_000;
 
     /**
-     * What all nodes say, by their names.
+     * The answers of all nodes, by their names.
      *
      * @param refusals of those that have no answer, with the reason
      */

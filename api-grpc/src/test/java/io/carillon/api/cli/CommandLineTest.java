@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the command line does without a node. */
+/** Tests what the command line does without a node. */
 final class CommandLineTest {
     @TempDir Path home;
     private String out = "";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a password is asked for, and when not. */
+/** Tests when a password is asked for, and when not. */
 final class UserCommandTest {
     private static final InputStream NOBODY =
             new InputStream() {

@@ -13,7 +13,7 @@ import io.carillon.api.v1.PurgeQueueResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a question that one node can answer. */
+/** Tests what becomes of a question that one node can answer. */
 final class NodeFanOutTest {
     private static final Refused NOWHERE = new Refused(Code.UNAVAILABLE, "no node leads it");
 

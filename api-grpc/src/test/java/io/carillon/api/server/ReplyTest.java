@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How methods in plain Java answer real calls. */
+/** Tests how methods in plain Java answer real calls. */
 final class ReplyTest {
     private static final int PAYLOAD_BYTES = 100_000;
 

@@ -9,7 +9,7 @@ import io.carillon.api.v1.Shard;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What nodes say of shards, put together. */
+/** Tests what nodes say of shards, put together. */
 final class ShardTableTest {
     private final ShardTable table = new ShardTable();
 

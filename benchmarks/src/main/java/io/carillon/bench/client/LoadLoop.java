@@ -3,7 +3,6 @@ package io.carillon.bench.client;
 import io.carillon.bench.report.Counters;
 import io.carillon.bench.report.Latency;
 import io.netty.channel.EventLoop;
-
 import java.util.ArrayDeque;
 
 /**

@@ -3,7 +3,6 @@ package io.carillon.bench.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
-
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,8 @@
 package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client that publishes numbered messages to one topic as fast as its window, and where it has

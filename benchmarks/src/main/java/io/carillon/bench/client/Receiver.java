@@ -1,7 +1,6 @@
 package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
-
 import java.util.BitSet;
 
 /**

@@ -1,7 +1,6 @@
 package io.carillon.bench.client;
 
 import io.netty.buffer.ByteBuf;
-
 import java.util.BitSet;
 
 /** A client that gets the retained messages of all publishers by one wildcard, and checks them. */

@@ -4,7 +4,6 @@ import io.carillon.bench.report.DeliveryCheck;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.SubscriberDeliveryCheck;
 import io.netty.buffer.ByteBuf;
-
 import java.util.List;
 
 /**

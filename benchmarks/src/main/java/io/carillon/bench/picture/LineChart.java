@@ -2,7 +2,6 @@ package io.carillon.bench.picture;
 
 import io.carillon.bench.picture.Shape.Anchor;
 import io.carillon.bench.picture.Shape.Point;
-
 import java.util.ArrayList;
 import java.util.List;
 

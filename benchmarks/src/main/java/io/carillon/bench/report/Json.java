@@ -1,12 +1,11 @@
 package io.carillon.bench.report;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes maps, lists, numbers and strings as JSON. Each value gets a line; an element of a list

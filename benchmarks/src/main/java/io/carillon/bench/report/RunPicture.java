@@ -9,7 +9,6 @@ import io.carillon.bench.picture.Palette;
 import io.carillon.bench.picture.Shape;
 import io.carillon.bench.picture.Shape.Anchor;
 import io.carillon.bench.picture.Shape.Point;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

@@ -4,7 +4,6 @@ import io.carillon.bench.client.IdleClient;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.client.RetainedPublisher;
 import io.carillon.bench.report.Report;
-
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 

@@ -5,7 +5,6 @@ import io.carillon.bench.client.IdleClient;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.Report;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,6 @@ import io.carillon.bench.client.Client;
 import io.carillon.bench.client.ConnectStorm;
 import io.carillon.bench.client.IdleClient;
 import io.carillon.bench.client.LoadLoop;
-
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;

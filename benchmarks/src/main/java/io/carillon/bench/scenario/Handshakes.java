@@ -1,7 +1,6 @@
 package io.carillon.bench.scenario;
 
 import io.carillon.bench.report.Report;
-
 import java.io.IOException;
 
 /** The number of completed connections at one moment, or between two. */

@@ -5,7 +5,6 @@ import io.carillon.bench.client.LoadException;
 import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.ProcessUsage;
 import io.carillon.bench.report.Report;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,6 @@ import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.ProcessUsage;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.Sample;
-
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 

@@ -7,7 +7,6 @@ import io.carillon.bench.client.Publisher;
 import io.carillon.bench.client.Subscriber;
 import io.carillon.bench.report.DiskSync;
 import io.carillon.bench.report.Report;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,7 +6,6 @@ import io.carillon.bench.client.Publisher;
 import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.Report;
-
 import java.io.IOException;
 import java.util.function.Function;
 

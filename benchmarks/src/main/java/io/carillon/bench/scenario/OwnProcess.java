@@ -1,7 +1,6 @@
 package io.carillon.bench.scenario;
 
 import com.sun.management.OperatingSystemMXBean;
-
 import java.lang.management.ManagementFactory;
 
 /** Reads this program's own CPU time, which shows when the load generator is the bottleneck. */

@@ -1,7 +1,6 @@
 package io.carillon.bench.scenario;
 
 import io.carillon.bench.report.Sample;
-
 import java.io.IOException;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

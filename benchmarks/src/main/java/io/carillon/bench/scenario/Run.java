@@ -7,9 +7,6 @@ import io.carillon.bench.client.LoadLoops;
 import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.Samples;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -19,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that scenarios share: settings, event loops, and names that no other run uses.

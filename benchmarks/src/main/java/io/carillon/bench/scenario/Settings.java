@@ -3,12 +3,10 @@ package io.carillon.bench.scenario;
 import io.carillon.bench.client.Protocol;
 import io.carillon.bench.client.Publisher;
 import io.carillon.bench.transport.TransportSettings;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The checked options of a run. A scenario reads those that it needs.

@@ -6,7 +6,6 @@ import io.carillon.bench.client.Pacer;
 import io.carillon.bench.client.Publisher;
 import io.carillon.bench.client.Schedule;
 import io.carillon.bench.client.Subscriber;
-
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;

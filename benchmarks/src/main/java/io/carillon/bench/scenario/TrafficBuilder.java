@@ -5,7 +5,6 @@ import io.carillon.bench.client.Subscriber;
 import io.carillon.bench.report.DeliveryCheck;
 import io.carillon.bench.report.SharedDeliveryCheck;
 import io.carillon.bench.report.SubscriberDeliveryCheck;
-
 import java.util.ArrayList;
 import java.util.List;
 

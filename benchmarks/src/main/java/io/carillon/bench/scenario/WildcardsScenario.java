@@ -3,7 +3,6 @@ package io.carillon.bench.scenario;
 import io.carillon.bench.client.FilterHolder;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.report.Report;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

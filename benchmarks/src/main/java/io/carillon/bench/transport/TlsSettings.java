@@ -1,9 +1,8 @@
 package io.carillon.bench.transport;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clients' TLS settings.

@@ -3,10 +3,8 @@ package io.carillon.bench.transport;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /** Adds TLS and WebSocket handlers before a client, as configured. Any thread. */
 public final class Transport {

@@ -3,11 +3,9 @@ package io.carillon.bench.transport;
 import io.netty.handler.codec.http.websocketx.WebSocketClientHandshakeException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
-
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
-
 import javax.net.ssl.SSLException;
 
 /** Describes TLS and WebSocket failures and what to check. */

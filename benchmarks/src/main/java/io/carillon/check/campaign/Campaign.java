@@ -1,7 +1,6 @@
 package io.carillon.check.campaign;
 
 import io.carillon.compare.CompareException;
-
 import java.util.function.LongSupplier;
 
 /** Runs one round after another until the time is up. One thread. */

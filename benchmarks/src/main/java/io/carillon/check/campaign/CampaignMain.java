@@ -4,12 +4,6 @@ import io.carillon.bench.report.Machine;
 import io.carillon.check.nemesis.FaultKind.Requirement;
 import io.carillon.compare.CompareException;
 import io.carillon.nodes.ClockTrial;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +17,9 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Runs {@code carillon-check} round after round for hours, or adds up the figures of such runs. */
 @Command(

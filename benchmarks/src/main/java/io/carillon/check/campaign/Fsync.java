@@ -1,7 +1,6 @@
 package io.carillon.check.campaign;
 
 import io.carillon.check.nemesis.FaultKind;
-
 import java.util.List;
 import java.util.Set;
 

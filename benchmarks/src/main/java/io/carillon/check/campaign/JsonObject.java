@@ -2,14 +2,12 @@ package io.carillon.check.campaign;
 
 import io.carillon.compare.CompareException;
 import io.carillon.compare.RunReport;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON object with type-checked access to its members.

@@ -4,7 +4,6 @@ import io.carillon.check.campaign.Figures.Faults;
 import io.carillon.check.campaign.Figures.Finding;
 import io.carillon.check.campaign.Figures.Promise;
 import io.carillon.compare.MarkdownTable;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,6 @@
 package io.carillon.check.campaign;
 
 import io.carillon.compare.CompareException;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +11,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each round as its own process, so that nothing carries over to the next. Deletes the files

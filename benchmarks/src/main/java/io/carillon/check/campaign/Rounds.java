@@ -2,7 +2,6 @@ package io.carillon.check.campaign;
 
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.nemesis.FaultKind.Requirement;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.carillon.check.campaign;
 
 import io.carillon.compare.CompareException;
 import io.carillon.compare.MarkdownTable;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

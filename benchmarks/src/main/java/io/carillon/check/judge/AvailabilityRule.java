@@ -2,7 +2,6 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.history.Phase;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

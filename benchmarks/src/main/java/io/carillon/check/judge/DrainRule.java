@@ -2,7 +2,6 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.history.Resource;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,6 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.history.HistoryFile;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,14 +1,12 @@
 package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All messages of a history by their numbers, which ascend with the time of sending. One thread.

@@ -2,7 +2,6 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.judge.Messages.Message;
-
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,6 @@ package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.judge.Messages.Message;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

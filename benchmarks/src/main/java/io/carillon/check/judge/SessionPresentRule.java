@@ -1,7 +1,6 @@
 package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

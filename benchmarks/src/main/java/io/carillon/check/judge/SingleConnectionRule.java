@@ -3,7 +3,6 @@ package io.carillon.check.judge;
 import io.carillon.check.history.CloseReason;
 import io.carillon.check.history.Event;
 import io.carillon.check.judge.Messages.Message;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -4,9 +4,6 @@ import io.carillon.check.history.CloseReason;
 import io.carillon.check.history.Event;
 import io.carillon.check.history.Phase;
 import io.carillon.check.judge.Messages.Message;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a will reaches each of its subscribers once if its connection ended without a

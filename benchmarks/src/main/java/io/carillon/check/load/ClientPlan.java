@@ -2,7 +2,6 @@ package io.carillon.check.load;
 
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
-
 import java.util.List;
 
 /**

@@ -4,7 +4,6 @@ import io.carillon.check.load.ClientPlan.Behaviour;
 import io.carillon.check.load.ClientPlan.WantedSubscription;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -12,7 +12,6 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
-
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

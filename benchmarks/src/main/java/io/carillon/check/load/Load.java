@@ -2,7 +2,6 @@ package io.carillon.check.load;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.history.Phase;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

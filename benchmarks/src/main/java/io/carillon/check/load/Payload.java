@@ -1,8 +1,7 @@
 package io.carillon.check.load;
 
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a message: a text with the run's name and a number.

@@ -14,7 +14,6 @@ import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.UserProperties;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

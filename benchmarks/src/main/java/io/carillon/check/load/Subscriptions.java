@@ -9,7 +9,6 @@ import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.mqtt.packet.UserProperties;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

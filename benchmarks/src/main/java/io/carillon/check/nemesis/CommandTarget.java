@@ -3,7 +3,6 @@ package io.carillon.check.nemesis;
 import io.carillon.check.nemesis.Fault.Link;
 import io.carillon.compare.CompareException;
 import io.carillon.nodes.CommandNode;
-
 import java.util.List;
 
 /** Applies faults to any broker that {@code --command} starts. It is node 0, and the only one. */

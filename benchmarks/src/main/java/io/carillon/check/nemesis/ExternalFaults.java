@@ -2,7 +2,6 @@ package io.carillon.check.nemesis;
 
 import io.carillon.check.history.Event;
 import io.carillon.compare.CompareException;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashSet;

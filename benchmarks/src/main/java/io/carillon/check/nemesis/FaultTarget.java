@@ -2,7 +2,6 @@ package io.carillon.check.nemesis;
 
 import io.carillon.check.nemesis.Fault.Link;
 import io.carillon.compare.CompareException;
-
 import java.util.List;
 
 /**

@@ -8,11 +8,9 @@ import io.carillon.nodes.Lan;
 import io.carillon.nodes.Lan.Loss;
 import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Applies faults to the nodes that this program has started. */
 public final class NodesTarget implements FaultTarget {

@@ -1,7 +1,6 @@
 package io.carillon.check.nemesis;
 
 import io.carillon.check.nemesis.Fault.Link;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

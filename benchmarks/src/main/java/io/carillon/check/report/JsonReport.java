@@ -5,7 +5,6 @@ import io.carillon.bench.report.Machine;
 import io.carillon.check.judge.Recovery;
 import io.carillon.check.judge.Timeline;
 import io.carillon.check.judge.Verdict;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.carillon.check.report;
 
 import io.carillon.check.judge.Recovery;
 import io.carillon.check.judge.Verdict;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;

@@ -10,7 +10,6 @@ import io.carillon.bench.picture.Shape;
 import io.carillon.bench.picture.Shape.Anchor;
 import io.carillon.bench.picture.Shape.Point;
 import io.carillon.check.judge.Timeline;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

@@ -2,9 +2,8 @@ package io.carillon.bench.picture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class AxisTest {
 

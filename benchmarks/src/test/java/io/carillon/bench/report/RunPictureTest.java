@@ -5,10 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.bench.picture.Drawing;
 import io.carillon.bench.picture.Shape;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class RunPictureTest {
     private final Report report = new Report();

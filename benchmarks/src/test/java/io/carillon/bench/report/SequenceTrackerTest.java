@@ -2,9 +2,8 @@ package io.carillon.bench.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.api.Test;
-
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 
 /** Lost, doubled and reordered messages are told from their numbers alone. */
 final class SequenceTrackerTest {

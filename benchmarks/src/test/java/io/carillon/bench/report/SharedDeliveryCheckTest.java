@@ -2,11 +2,10 @@ package io.carillon.bench.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.stream.LongStream;
 
 /** The members of a shared group together receive each message once. */
 final class SharedDeliveryCheckTest {

@@ -3,12 +3,10 @@ package io.carillon.check.campaign;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.check.nemesis.FaultKind.Requirement;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 class CampaignTest {
     private final Rounds rounds = new Rounds(1, Set.of(Requirement.NOTHING), List.of());

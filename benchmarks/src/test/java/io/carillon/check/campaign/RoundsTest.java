@@ -7,15 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.nemesis.FaultKind.Requirement;
-
-import org.junit.jupiter.api.Test;
-
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class RoundsTest {
     private static final int MANY = 300;

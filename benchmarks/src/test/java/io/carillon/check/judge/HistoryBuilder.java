@@ -4,7 +4,6 @@ import io.carillon.check.history.CloseReason;
 import io.carillon.check.history.Event;
 import io.carillon.check.history.Phase;
 import io.carillon.check.history.Resource;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

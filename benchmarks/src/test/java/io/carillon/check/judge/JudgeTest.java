@@ -5,11 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.check.history.CloseReason;
 import io.carillon.check.history.Resource;
-
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Each promise, kept in one history and broken in another. */
 class JudgeTest {

@@ -9,7 +9,9 @@ import io.carillon.cluster.ShardId;
  */
 public sealed interface InterestSource {
 
-    /** What goes with the node: it alone speaks for itself, under the number of its start. */
+    /**
+     * A source that goes with its node: it alone speaks for itself, under the number of its start.
+     */
     record OfNode(NodeId node) implements InterestSource {
         @Override
         public String toString() {
@@ -17,7 +19,9 @@ public sealed interface InterestSource {
         }
     }
 
-    /** What stays when leaders change: the shard's leader speaks for it, under its epoch. */
+    /**
+     * A source that stays when leaders change: the shard's leader speaks for it, under its epoch.
+     */
     record OfShard(ShardId shard) implements InterestSource {
         @Override
         public String toString() {

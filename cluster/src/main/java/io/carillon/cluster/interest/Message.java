@@ -6,13 +6,14 @@ import java.util.List;
 sealed interface Message {
 
     /**
-     * What the sender speaks for, all of it or what is in doubt; the answer is {@link Applied}.
+     * The sources that the sender announces, all of them or those in doubt; the answer is {@link
+     * Applied}.
      *
      * @param answerWanted the sender wants to be told the same, of all that the receiver speaks for
      */
     record States(List<State> states, boolean answerWanted) implements Message {}
 
-    /** What an owner wants, as of a version. */
+    /** The state of a source, as of a version. */
     record State(SourceEpoch sourceEpoch, long version, Digest digest) {}
 
     /** Changes of one owner, each of which is a version, from {@code first} on. */
@@ -25,7 +26,7 @@ sealed interface Message {
     record Position(SourceEpoch sourceEpoch, long version) {}
 
     /**
-     * Whether the sender has what is wanted in a range.
+     * Asks whether the sender's copy of a range is right.
      *
      * @param id of the asker's choice; comes back with the answer
      * @param digest what the asker has

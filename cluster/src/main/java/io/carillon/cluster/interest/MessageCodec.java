@@ -132,7 +132,7 @@ final class MessageCodec {
         return message;
     }
 
-    /** What stands on a page of the shared map, and who wrote it. */
+    /** The content of a page of the shared map, and its writer. */
     record SharedPage(SourceEpoch sourceEpoch, List<Change.Add> wants) {}
 
     static byte[] encode(SharedPage page) {

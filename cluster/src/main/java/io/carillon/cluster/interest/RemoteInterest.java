@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * version. On the loop.
  */
 final class RemoteInterest {
-    /** How this node's knowledge stands. */
+    /** The state of this node's copy. */
     private enum Phase {
         /** All changes up to the version are applied. */
         COMPLETE,

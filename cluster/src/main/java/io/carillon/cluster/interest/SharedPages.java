@@ -15,7 +15,7 @@ public interface SharedPages {
     /** Pages of an owner, numbered from 0. */
     int PAGES = 1_024;
 
-    /** Which page of a node's part. */
+    /** The key of a page in a node's part. */
     record PageKey(InterestSource source, int number) {
         /** What a key counts for where writes are bounded in bytes. */
         static final int BYTES = 64;

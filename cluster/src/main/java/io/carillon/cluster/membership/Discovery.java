@@ -60,7 +60,7 @@ public sealed interface Discovery {
     }
 
     /**
-     * Where the Kubernetes API is and who asks it.
+     * The address of the Kubernetes API, and the credentials for it.
      *
      * @param url such as {@code https://kubernetes.default.svc}
      * @param token null for that of the pod's service account, read again when it changes

@@ -7,7 +7,7 @@ package io.carillon.cluster.ownership;
  */
 public record NodeState(NodePlacement placement, boolean reachable, Intent intent) {
 
-    /** What is to become of a node. Only people decide that one does not stay. */
+    /** The intended future of a node. Only people decide that one does not stay. */
     public enum Intent {
         /** Keeps its replicas, however long it is away, and takes new ones. */
         STAYS,

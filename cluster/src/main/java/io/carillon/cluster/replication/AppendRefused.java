@@ -4,7 +4,7 @@ package io.carillon.cluster.replication;
 public final class AppendRefused extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Why a record is not accepted. */
+    /** The reason why a record is not accepted. */
     public enum Reason {
         /** This node does not lead the shard, or no longer under that epoch. */
         NOT_LEADER,

@@ -17,7 +17,7 @@ final class ShardLog<R> {
     private static final long BATCH_BYTES_MAX = 1L << 20;
 
     /**
-     * What a shard log has written, in all.
+     * The totals that a shard log has written.
      *
      * @param bytes of batches
      */

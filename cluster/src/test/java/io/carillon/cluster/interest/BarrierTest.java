@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Whom a barrier waits for, and for how long. */
+/** Tests whom a barrier waits for, and for how long. */
 class BarrierTest extends ThreeNodes {
     @Test
     void aBarrierWaitsForTheSlowestPeer() {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** How peers get what they lack: lost changes, too many of them, all of it. */
+/** Tests how peers get what they lack: lost changes, too many of them, all of it. */
 class CatchingUpTest extends ThreeNodes {
     @Test
     void whoAsksAnewHearsAllAgain() {

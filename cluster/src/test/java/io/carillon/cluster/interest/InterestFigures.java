@@ -14,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What sharing a million strings costs: two nodes in one thread, messages as bytes, no network. Run
- * by hand; the number of strings is the argument.
+ * Measures the cost of sharing a million strings: two nodes in one thread, messages as bytes, no
+ * network. Run by hand; the number of strings is the argument.
  */
 final class InterestFigures {
     private static final InterestSettings SETTINGS = InterestSettings.of("secret");

@@ -10,7 +10,9 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is announced at one node is known at the others; what makes no sense is refused. */
+/**
+ * Tests that what is announced at one node is known at the others; what makes no sense is refused.
+ */
 class InterestTest extends ThreeNodes {
     @Test
     void whatIsAnnouncedIsAppliedOnOtherNodesAndNotOnItsOwn() {

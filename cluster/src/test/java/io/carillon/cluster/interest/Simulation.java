@@ -30,7 +30,7 @@ final class Simulation {
     private static final InterestSettings SETTINGS =
             new InterestSettings("secret", 50, 1_000, 100_000_000, 40, 2_000);
 
-    /** What a string is wanted with, -1 for not at all, and the number of the change to that. */
+    /** The attributes of a wanted string, -1 for none, and the number of the change to that. */
     private record Wanted(int attribute, long since) {}
 
     private static final class Shard {

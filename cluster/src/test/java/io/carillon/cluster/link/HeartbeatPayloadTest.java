@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What two nodes say to each other with their heartbeats. */
+/** Tests what two nodes say to each other with their heartbeats. */
 class HeartbeatPayloadTest {
     private static final long BEAT_MILLIS = 500;
 

@@ -44,7 +44,7 @@ class LinkSeedsTest {
         new Run(seed).run();
     }
 
-    /** What became of the messages of one start of one node to one peer. */
+    /** The fate of the messages from one start of one node to one peer. */
     private static final class Ledger {
         final SimNode sender;
         final List<String> taken = new ArrayList<>();

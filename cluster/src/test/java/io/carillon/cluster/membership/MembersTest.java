@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** What a node tells of its cluster, from the lists that it is given. */
+/** Tests what a node tells of its cluster, from the lists that it is given. */
 class MembersTest {
     private final ManualLoop loop = new ManualLoop("cluster");
     private Members members = new Members(loop, loop.clock(), card(1));

@@ -6,7 +6,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** What a node of a test has to say. */
+/** The entries of a test's node. */
 final class OwnEntries implements OwnPart {
     final ConcurrentSkipListMap<String, String> entries = new ConcurrentSkipListMap<>();
 

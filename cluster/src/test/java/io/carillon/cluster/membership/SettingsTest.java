@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What can be said wrongly is refused with a hint. */
+/** Tests that what can be said wrongly is refused with a hint. */
 class SettingsTest {
 
     @ParameterizedTest

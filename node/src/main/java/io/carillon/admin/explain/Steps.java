@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The sentences of an explanation that one node adds. */
 final class Steps {
-    /** What is looked at, by the names of the API. */
+    /** The checks, by the names of the API. */
     enum Check {
         AUTHENTICATION("authentication"),
         AUTHORIZATION("authorization"),

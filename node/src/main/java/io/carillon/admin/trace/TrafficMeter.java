@@ -42,7 +42,7 @@ public final class TrafficMeter {
         this.timer = timer;
     }
 
-    /** What the node has done so far. */
+    /** The node's counters so far. */
     private record Reading(
             long nanos,
             long in,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * that names clients, users and groups stands under its clients only, and so on.
  */
 final class RuleIndex {
-    /** Whether a rule is the one that is looked for. */
+    /** Tells whether a rule is the one that is looked for. */
     @FunctionalInterface
     interface Test {
         boolean fits(Rule rule);

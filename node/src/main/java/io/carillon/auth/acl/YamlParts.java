@@ -57,7 +57,7 @@ final class YamlParts {
         throw faults.toException();
     }
 
-    /** What YAML allows and these files don't hold. */
+    /** The features of YAML that these files don't allow. */
     private static final class Unwanted extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

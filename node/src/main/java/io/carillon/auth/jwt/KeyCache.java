@@ -24,7 +24,7 @@ final class KeyCache {
      */
     static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Where keys come from; fails with a cause for the log. */
+    /** The source of keys; fails with a cause for the log. */
     @FunctionalInterface
     interface Source {
         CompletableFuture<TrustedKeys> read();

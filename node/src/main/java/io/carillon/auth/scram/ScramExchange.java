@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class ScramExchange implements EnhancedAuthenticator.Exchange {
     private static final int NONCE_BYTES = 18;
 
-    /** What the first message and our answer to it have settled. */
+    /** The state after the first message and our answer to it. */
     private record Challenged(ScramText.First first, ScramKeys keys, String nonce, String sent) {}
 
     private final ScramAuthenticator method;

@@ -32,7 +32,7 @@ public record JwtConfig(
                 : List.of();
     }
 
-    /** Where public keys come from. */
+    /** The source of public keys. */
     public sealed interface PublicKeys {
         /** A file: a JSON Web Key Set (RFC 7517, 5), or PEM with keys or certificates. */
         record File(Path path) implements PublicKeys {}

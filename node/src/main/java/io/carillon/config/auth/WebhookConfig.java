@@ -28,7 +28,7 @@ public record WebhookConfig(
         int cacheEntriesMax,
         Silence silence) {
 
-    /** What becomes of a client while the service gives no answer. */
+    /** The policy for clients while the service gives no answer. */
     public enum Silence {
         /** It is not let in. */
         DENY,

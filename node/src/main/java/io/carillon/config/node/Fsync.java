@@ -8,6 +8,6 @@ public sealed interface Fsync {
     /** At an interval: a loss of power may take what was acknowledged since the last one. */
     record Every(long intervalMillis) implements Fsync {}
 
-    /** When the operating system wants: survives a crash of the process only. */
+    /** At the operating system's discretion: survives a crash of the process only. */
     record Os() implements Fsync {}
 }

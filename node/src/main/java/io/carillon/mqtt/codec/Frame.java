@@ -50,7 +50,7 @@ final class Frame {
         lastReason = reason;
     }
 
-    /** How much of the explanation fits. */
+    /** The amount of the explanation that fits. */
     enum Detail {
         ALL,
         REASON_STRING,

@@ -11,7 +11,7 @@ package io.carillon.mqtt.packet;
 public record SubscriptionOptions(
         QoS maximumQos, boolean noLocal, boolean retainAsPublished, RetainHandling retainHandling) {
 
-    /** When a SUBSCRIBE makes the server send the retained messages that match. */
+    /** The condition under which a SUBSCRIBE brings the matching retained messages. */
     public enum RetainHandling {
         ALWAYS(0),
         IF_NEW(1),

@@ -29,7 +29,7 @@ public record ConnectionInfo(
         List<String> paused,
         @Nullable Transient session) {
 
-    /** What has come and gone since it was accepted: messages, and bytes of MQTT. */
+    /** The traffic since it was accepted: messages, and bytes of MQTT. */
     public record Traffic(long messagesIn, long messagesOut, long bytesIn, long bytesOut) {}
 
     /**

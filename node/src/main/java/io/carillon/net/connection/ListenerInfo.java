@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ListenerInfo(String name, Transport transport, ClientCertificates certificates) {
 
-    /** How the bytes of MQTT travel. */
+    /** The transport below MQTT. */
     public enum Transport {
         TCP,
         TLS,

@@ -24,7 +24,7 @@ import io.carillon.mqtt.packet.Unsubscribe;
  */
 @SuppressWarnings("EnumOrdinal") // the index of an array that never leaves this object
 public final class PacketCounts {
-    /** What is told apart. */
+    /** The kinds that are counted apart. */
     public enum Kind {
         PUBLISH_QOS_0("publish"),
         PUBLISH_QOS_1("publish"),

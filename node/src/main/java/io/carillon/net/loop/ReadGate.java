@@ -7,7 +7,7 @@ import io.netty.channel.Channel;
  * already waits, at most what two reads bring. On the event loop.
  */
 public final class ReadGate {
-    /** Why the next packet has to wait. */
+    /** A reason why the next packet has to wait. */
     public enum Reason {
         /** The client is being authenticated or attached. */
         CONNECTING(1),

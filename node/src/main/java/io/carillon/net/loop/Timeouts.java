@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 @OnEventLoop
 public final class Timeouts {
-    /** What can time out; it is set for one moment at a time. */
+    /** Something that can time out; it is set for one moment at a time. */
     public abstract static class Entry {
         private static final long NOT_SET = 0;
 

@@ -23,7 +23,7 @@ import java.net.SocketAddress;
  */
 @OnEventLoop
 final class Link extends AbstractChannel {
-    /** Who speaks MQTT through it. */
+    /** The party that speaks MQTT through it. */
     interface Owner {
         /** False while what the broker writes should wait in the link, as in a socket. */
         boolean takesMore();

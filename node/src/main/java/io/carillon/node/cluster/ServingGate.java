@@ -20,7 +20,7 @@ final class ServingGate implements SessionOwner {
     private volatile @Nullable Obstacle obstacle =
             new Obstacle(ReasonCode.SERVER_UNAVAILABLE, "this node has not joined its cluster yet");
 
-    /** Why nobody is let in, for clients and for people. */
+    /** The reason why nobody is let in, for clients and for people. */
     record Obstacle(ReasonCode reason, String cause) {}
 
     ServingGate(ClusterSessions sessions, PublishDispatcher dispatcher) {

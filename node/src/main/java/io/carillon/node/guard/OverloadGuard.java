@@ -25,7 +25,7 @@ public final class OverloadGuard implements AutoCloseable {
     private static final int PAUSING_AFTER = 6;
     private static final int OVER_AFTER = 3;
 
-    /** What the node does about it. */
+    /** The load that the node sheds. */
     public enum Relief {
         NONE(0),
         REFUSING_CLIENTS(1),

@@ -158,7 +158,7 @@ final class RemoteClients {
         }
     }
 
-    /** What a connection is to its shard, whatever number its node gives it. */
+    /** A connection's identity at its shard, whatever number its node gives it. */
     private record AttachmentKey(String clientId, long attachment) {
         static AttachmentKey of(RemoteClientChannel channel) {
             return new AttachmentKey(channel.clientId(), channel.attachment);

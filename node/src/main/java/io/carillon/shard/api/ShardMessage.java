@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ShardMessage(Publication publication, Purpose purpose, @Nullable Order order) {
 
-    /** What a shard is to do with a publication. */
+    /** The task of a shard for a publication. */
     public sealed interface Purpose {
         /** Its durable sessions that match get it. */
         record Matching() implements Purpose {}

@@ -14,7 +14,7 @@ import java.util.Map;
 public final class SequenceCheck {
     private final Map<Long, Long> next = new HashMap<>();
 
-    /** Where something stands that a sender sends. */
+    /** The position of a message in its sender's sequence. */
     public enum Place {
         NEXT,
         /** It was taken before. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What rules allow whom. */
+/** Tests what rules allow whom. */
 final class RulesTest {
     private static final QoS ANY = QoS.AT_MOST_ONCE;
 

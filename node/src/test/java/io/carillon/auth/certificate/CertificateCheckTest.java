@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who a client is by its certificate. */
+/** Tests who a client is by its certificate. */
 final class CertificateCheckTest {
     private static X509Certificate certificate;
     private static X509Certificate nameless;

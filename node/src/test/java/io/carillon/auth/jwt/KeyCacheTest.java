@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When keys are read again. Time stands still unless the test lets it pass. */
+/** Tests when keys are read again. Time stands still unless the test lets it pass. */
 final class KeyCacheTest {
     private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(10);
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Which tokens are believed, and what they say. */
+/** Tests which tokens are believed, and what they say. */
 final class TokenCheckTest {
     private static final String SECRET = "a secret that is long enough for HMAC";
     private static final TokenIssuer EC = TokenIssuer.es256("ec-1");

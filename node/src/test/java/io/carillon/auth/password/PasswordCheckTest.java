@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the check says, and what it does when too much is asked of it. */
+/** Tests what the check says, and what it does when too much is asked of it. */
 final class PasswordCheckTest {
     private static final int FAILURES_MAX = 5;
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("192.0.2.1", 4000);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How others are asked: many of them know no more than HTTP/1.1. */
+/** Tests how others are asked: many of them know no more than HTTP/1.1. */
 final class RemoteServiceTest {
     private final List<Headers> asked = new CopyOnWriteArrayList<>();
     private HttpServer server;

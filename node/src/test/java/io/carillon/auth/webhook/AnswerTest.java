@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a service may answer, and how long that is remembered. */
+/** Tests what a service may answer, and how long that is remembered. */
 final class AnswerTest {
     private final Login login = Logins.withPassword("c", "ann", "secret");
 

@@ -54,7 +54,7 @@ public @interface OnOneAndThreeNodes {
         }
     }
 
-    /** Where a test fails the three nodes are replaced for the next class. */
+    /** Replaces the three nodes for the next class when a test fails. */
     final class Failures implements AfterTestExecutionCallback {
         @Override
         public void afterTestExecution(ExtensionContext context) {

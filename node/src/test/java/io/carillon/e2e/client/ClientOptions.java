@@ -18,14 +18,14 @@ public record ClientOptions(
         Limits limits) {
 
     /**
-     * What the broker publishes for a client that vanishes.
+     * The message that the broker publishes for a client that vanishes.
      *
      * @param delaySeconds for MQTT 5.0 only
      */
     public record Will(Message message, long delaySeconds) {}
 
     /**
-     * What the broker may do towards the client; the last two for MQTT 5.0 only.
+     * The client's limits for the broker; the last two for MQTT 5.0 only.
      *
      * @param topicAliasMax most aliases for topics
      * @param receiveMax most unacknowledged messages

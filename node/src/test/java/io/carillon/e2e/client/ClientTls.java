@@ -7,7 +7,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Whom a client trusts and, where it has a certificate, its own key. */
+/** A client's trusted authorities and, where it has a certificate, its own key. */
 public record ClientTls(TrustManagerFactory trust, Optional<KeyManagerFactory> key) {
 
     /** The same for libraries that take the JDK's TLS. */

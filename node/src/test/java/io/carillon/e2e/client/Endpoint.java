@@ -2,7 +2,7 @@ package io.carillon.e2e.client;
 
 import java.util.Optional;
 
-/** Where a broker listens. WebSockets are at {@value #PATH}. */
+/** The address of a broker. WebSockets are at {@value #PATH}. */
 public record Endpoint(Transport transport, String host, int port, Optional<ClientTls> tls) {
     static final String PATH = "/mqtt";
 

@@ -9,7 +9,7 @@ import com.hivemq.client.mqtt.MqttClientState;
 import com.hivemq.client.mqtt.MqttWebSocketConfig;
 import java.util.concurrent.TimeUnit;
 
-/** What HiveMQ's clients of both versions are told about the way to the broker. */
+/** The transport settings of HiveMQ's clients of both versions. */
 final class HiveMqSetup {
 
     private HiveMqSetup() {}

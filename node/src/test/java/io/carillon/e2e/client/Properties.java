@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an MQTT 5.0 message carries beside its payload, as far as all libraries show it.
+ * The properties of an MQTT 5.0 message, as far as all libraries show them.
  *
  * @param correlationData one character for each byte
  */

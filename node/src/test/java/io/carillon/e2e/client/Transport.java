@@ -1,6 +1,6 @@
 package io.carillon.e2e.client;
 
-/** How a client reaches the broker; each has a listener of its type. */
+/** The transport between a client and the broker; each has a listener of its type. */
 public enum Transport {
     TCP("mqtt", "tcp"),
     TLS("mqtts", "ssl"),

@@ -10,7 +10,7 @@ import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Pingreq;
 import java.util.List;
 
-/** What is wrong with the fixed header alone. */
+/** Packets whose fixed header alone is wrong. */
 final class HeaderPackets {
     private HeaderPackets() {}
 

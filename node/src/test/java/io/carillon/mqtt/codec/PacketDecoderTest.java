@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a decoder does over the life of a connection. */
+/** Tests what a decoder does over the life of a connection. */
 class PacketDecoderTest {
     private final PacketDecoder decoder =
             new PacketDecoder(PacketTable.LIMITS, PacketTable.CLOCK, Side.SERVER);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What an encoder writes to a particular peer, and what it leaves out. */
+/** Tests what an encoder writes to a particular peer, and what it leaves out. */
 class PacketEncoderTest {
     private static final UserProperties USERS = UserProperties.of("k", "v");
 

@@ -11,8 +11,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * What must hold for any bytes whatever: the decoder gives a packet, asks for more, or refuses with
- * a reason, and throws nothing else; what it gives can be written and read again.
+ * The properties that must hold for any bytes: the decoder gives a packet, asks for more, or
+ * refuses with a reason, and throws nothing else; what it gives can be written and read again.
  */
 final class Robustness {
     private Robustness() {}

@@ -45,7 +45,7 @@ class WebSocketFuzzTest {
             \r
             """;
 
-    /** What became of a connection: whether it ended, and what was taken for MQTT. */
+    /** The outcome of a connection: whether it ended, and what was taken for MQTT. */
     private record Outcome(boolean closed, byte[] bytes) {}
 
     static Stream<Arguments> inputs() {

@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What other threads leave for an event loop. */
+/** Tests what other threads leave for an event loop. */
 final class InboxTest {
     private static final int THREADS = 4;
     private static final int EACH = 20_000;

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the parts of a cluster are told, and that a member starts with it. */
+/** Tests what the parts of a cluster are told, and that a member starts with it. */
 @Timeout(60)
 final class ClusterSetupTest {
     private static final Incarnation START = new Incarnation(new DiskId(1, 2), 3, 4);

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What comes for connections while their clients may have been let in elsewhere. */
+/** Tests what comes for connections while their clients may have been let in elsewhere. */
 class DeliveryGateTest {
     private static final NodeId OTHER = new NodeId("n1");
 

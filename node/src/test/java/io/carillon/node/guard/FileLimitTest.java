@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How many connections a limit of open files allows. */
+/** Tests how many connections a limit of open files allows. */
 final class FileLimitTest {
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** When a node takes itself for overloaded, and when no longer. */
+/** Tests when a node takes itself for overloaded, and when no longer. */
 final class OverloadGuardTest {
     private final EventLoopDeliveries deliveryLoops = new EventLoopDeliveries(List.of());
     private long delayMillis;

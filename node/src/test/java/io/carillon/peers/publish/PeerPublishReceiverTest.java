@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What other nodes send to a node with one shard. */
+/** Tests what other nodes send to a node with one shard. */
 final class PeerPublishReceiverTest {
     private static final NodeId B = new NodeId("b");
 

@@ -76,7 +76,7 @@ final class PublishDispatcherTest {
     private final TopicTrie trie = new TopicTrie(deliveryLoops, FilterListener.NONE);
     private PublishDispatcher dispatcher;
 
-    /** What is told to other nodes. */
+    /** Records what is told to other nodes. */
     private static final class FakePeers implements Peers {
         private final List<Publishing> told = new ArrayList<>();
         private final List<Publishing> toldOnce = new ArrayList<>();

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
- * What a million routes cost: two nodes in one thread, one of which has all the subscriptions. Run
- * by hand, with compact headers as the broker is.
+ * Measures what a million routes cost: two nodes in one thread, one of which has all the
+ * subscriptions. Run by hand, with compact headers as the broker is.
  */
 final class RoutesFigures {
     private final TestCluster cluster = new TestCluster(2);

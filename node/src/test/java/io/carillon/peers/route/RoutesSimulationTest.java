@@ -33,7 +33,10 @@ class RoutesSimulationTest {
     private static final String GROUP = "$share/g/b/1";
     private static final String[] FILTERS = {"a", "b/1", "b/+", "c/#", "#", "c/d/e", GROUP};
 
-    /** Who has got a SUBACK: a durable client of a shard, or a transient one of a node. */
+    /**
+     * A subscriber that has got a SUBACK: a durable client of a shard, or a transient one of a
+     * node.
+     */
     private record Acked(TestNode node, int shard, String client, String filter) {}
 
     private record Transient(TestNode node, TestSession session, String filter) {}

@@ -48,7 +48,7 @@ final class TestConnection implements ClientChannel, FailoverReplay.ToSession {
         this.receiveMaximum = receiveMaximum;
     }
 
-    /** How a client connects. */
+    /** The options of a client's CONNECT. */
     record Options(
             @Nullable String userName,
             boolean cleanStart,

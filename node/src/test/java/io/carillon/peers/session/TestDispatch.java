@@ -29,7 +29,7 @@ final class TestDispatch implements ShardRouter {
     private final long sender = -1 - STARTS.getAndIncrement();
     private long lastNumber;
 
-    /** What is on its way to one shard. */
+    /** The messages on their way to one shard. */
     private static final class Way {
         private final List<Entry> unanswered = new ArrayList<>();
         private final Queue<Runnable> underWay = new ArrayDeque<>();

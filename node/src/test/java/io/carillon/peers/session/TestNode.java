@@ -162,7 +162,7 @@ final class TestNode {
         return connection >= firstNumber && connection - firstNumber < NUMBERS;
     }
 
-    /** What the shards hear of other nodes. */
+    /** The other nodes, as the shards hear of them. */
     private final class Members implements RouteAnnouncer {
         @Override
         public void lead(int shard, Epoch epoch) {}
@@ -231,7 +231,7 @@ final class TestNode {
         }
     }
 
-    /** Who leads, as far as the test has told this node. */
+    /** The leaders, as far as the test has told this node. */
     static final class Leaders implements ShardLeaders {
         private final @Nullable NodeId[] known;
         private final List<Listener> listeners = new ArrayList<>();

@@ -3,7 +3,7 @@ package io.carillon.testing.cluster;
 import java.util.List;
 
 /**
- * Where a node may run.
+ * A place where a node may run.
  *
  * @param address an IPv4 address that no other node has
  * @param member where its cluster member listens, HOST:PORT

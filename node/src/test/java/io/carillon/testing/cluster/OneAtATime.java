@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * What is too large to be there twice: tests that want the same one after another share it, and who
- * wants another ends it. The last one ends with the run of tests. Any thread.
+ * Holds something that is too large to be there twice: tests that want the same one after another
+ * share it, and who wants another ends it. The last one ends with the run of tests. Any thread.
  */
 public final class OneAtATime implements AutoCloseable {
     private String kind = "";

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What reading through an overlay costs, run by hand: {@code OverlayBench DIR}. 100,000 keys with
+ * Measures reading through an overlay, run by hand: {@code OverlayBench DIR}. 100,000 keys with
  * values of 200 bytes in RocksDB, beside them some pending entries of a put and a deletion each.
  * Measured are the store alone, the overlay with nothing pending, and with more and more: time on
  * the CPU, so that a busy machine disturbs less.

@@ -26,7 +26,7 @@ final class OverlayModel {
     private static final int WALKERS_MAX = 4;
     private static final byte[] ALPHABET = {0, 1, (byte) 0x80, (byte) 0xFF};
 
-    /** What the spaces hold. */
+    /** The content of the spaces. */
     private record State(Map<Space, TreeMap<byte[], byte[]>> maps) {
         static State empty(List<Space> spaces) {
             Map<Space, TreeMap<byte[], byte[]>> maps = new HashMap<>();

@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What a queue in a store costs after millions of deletions, run by hand: {@code QueueBench DIR
+ * Measures a queue in a store after millions of deletions, run by hand: {@code QueueBench DIR
  * once|delete MESSAGES LAG}. Messages of 200 bytes go into one queue; each is deleted when LAG
  * newer ones are in. Timed are look-ups of the queue's head from the queue's first possible key,
  * which walk over whatever the deletions have left, and from the last known head, which don't.

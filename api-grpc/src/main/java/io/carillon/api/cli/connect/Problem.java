@@ -9,7 +9,7 @@ public final class Problem extends RuntimeException {
 
     private final Kind kind;
 
-    /** What scripts tell apart by the exit code. */
+    /** The kinds of problem that scripts tell apart by the exit code. */
     public enum Kind {
         FAILED,
         WRONG_ARGUMENTS,

@@ -27,7 +27,10 @@ public sealed interface Control {
     /** The answer to a hello, or to a welcome, that is not accepted. The last frame. */
     record Refusal(Reason reason, String text) implements Control {}
 
-    /** What the handler is done with, cumulative; also the heartbeat of whoever was dialled. */
+    /**
+     * Acknowledges what the handler is done with, cumulatively; also the heartbeat of whoever was
+     * dialled.
+     */
     record Ack(long done) implements Control {}
 
     /**
@@ -41,7 +44,7 @@ public sealed interface Control {
     /** The answer to a beat to which the receiver agrees. */
     record Agreed(long saidMillis, long word) implements Control {}
 
-    /** Why two nodes do not talk, with its code in frames. */
+    /** A reason why two nodes do not talk, with its code in frames. */
     enum Reason {
         /** One that this version does not know. */
         OTHER(0),

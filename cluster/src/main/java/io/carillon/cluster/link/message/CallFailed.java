@@ -6,7 +6,7 @@ import io.carillon.cluster.NodeId;
 public final class CallFailed extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Why a call fails. */
+    /** The reason why a call fails. */
     public enum Reason {
         /** The peer is not connected, or no longer: it may have acted on the call. */
         DOWN,

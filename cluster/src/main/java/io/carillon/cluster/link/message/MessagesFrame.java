@@ -68,7 +68,7 @@ public final class MessagesFrame implements Frame {
     }
 
     /**
-     * What came in a frame.
+     * The content of a frame.
      *
      * @param lastKept the number of the last kept message, whether it was repeated or not; one less
      *     than {@code firstKept} if there is none

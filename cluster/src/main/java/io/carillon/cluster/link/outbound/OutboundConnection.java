@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutboundConnection implements PeerConnection.Listener {
 
-    /** Who has opened it. */
+    /** The party that has opened it. */
     interface Owner {
         /** The peer accepts; {@link #up} is called if this node does, too. */
         void welcomed(Welcome welcome) throws FrameDamaged;

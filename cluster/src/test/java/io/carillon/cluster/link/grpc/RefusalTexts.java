@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** What nodes log about links. */
+/** The lines that nodes log about links. */
 final class RefusalTexts extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.carillon.cluster.link");
     private final BlockingQueue<String> texts = new LinkedBlockingQueue<>();

@@ -15,14 +15,14 @@ class ConsistencyCheckTest {
     private static final int EVERY_MILLIS = 1_000;
     private static final int SOON = 4 * EVERY_MILLIS;
 
-    private Trio trio = new Trio(3, settings());
+    private TestGroup trio = new TestGroup(3, settings());
 
     @Test
     void copiesThatAreTheSameAreLeftAlone() {
         append("a", "b");
         trio.pass(SOON);
         assertTrue(comparisons(trio.leader()) > 0);
-        for (Trio.Node node : trio.nodes) {
+        for (TestGroup.Node node : trio.nodes) {
             assertEquals(0, node.log.diverged(), node.id.name());
             assertEquals(0, node.log.installs(), node.id.name());
         }
@@ -31,9 +31,9 @@ class ConsistencyCheckTest {
     @Test
     void aFollowerThatLacksARowIsFilledAnew() {
         append("a", "b");
-        Trio.Node leader = trio.leader();
-        Trio.Node follower = trio.other(leader);
-        change(follower, batch -> batch.delete(Trio.SPACE, "a".getBytes(UTF_8)));
+        TestGroup.Node leader = trio.leader();
+        TestGroup.Node follower = trio.other(leader);
+        change(follower, batch -> batch.delete(TestGroup.SPACE, "a".getBytes(UTF_8)));
         trio.pass(SOON);
         assertTrue(follower.has("a"));
         assertEquals(1, follower.log.diverged());
@@ -43,14 +43,16 @@ class ConsistencyCheckTest {
 
     @Test
     void aCopyThatDiffersIsNotInSyncUntilItIsFilled() {
-        trio = new Trio(3, settings(new RaftSettings.Retention(50_000, 1 << 20, 600_000, 1, 100)));
+        trio =
+                new TestGroup(
+                        3, settings(new RaftSettings.Retention(50_000, 1 << 20, 600_000, 1, 100)));
         for (int i = 10; i < 60; i++) {
             append("record " + i);
         }
         trio.pass(500);
-        Trio.Node leader = trio.leader();
-        Trio.Node follower = trio.other(leader);
-        change(follower, batch -> batch.delete(Trio.SPACE, "record 59".getBytes(UTF_8)));
+        TestGroup.Node leader = trio.leader();
+        TestGroup.Node follower = trio.other(leader);
+        change(follower, batch -> batch.delete(TestGroup.SPACE, "record 59".getBytes(UTF_8)));
         trio.pass(SOON);
         assertFalse(follower.has("record 59"));
         assertFalse(leader.hints.getLast().contains(follower.id.name()), leader.hints.toString());
@@ -62,8 +64,8 @@ class ConsistencyCheckTest {
     @Test
     void aLeaderThatHasARowTooManyGivesWayAndIsFilledAnew() {
         append("a", "b");
-        Trio.Node leader = trio.leader();
-        change(leader, batch -> batch.put(Trio.SPACE, "z".getBytes(UTF_8), new byte[1]));
+        TestGroup.Node leader = trio.leader();
+        change(leader, batch -> batch.put(TestGroup.SPACE, "z".getBytes(UTF_8), new byte[1]));
         trio.pass(SOON);
         assertFalse(leader.has("z"));
         assertEquals(1, leader.log.diverged());
@@ -72,10 +74,10 @@ class ConsistencyCheckTest {
 
     @Test
     void copiesAreComparedWhileRecordsComeIn() {
-        Trio.Node follower = trio.other(trio.leader());
+        TestGroup.Node follower = trio.other(trio.leader());
         append("a");
         trio.pass(500);
-        change(follower, batch -> batch.put(Trio.SPACE, "a".getBytes(UTF_8), new byte[] {2}));
+        change(follower, batch -> batch.put(TestGroup.SPACE, "a".getBytes(UTF_8), new byte[] {2}));
         for (int i = 0; i < SOON; i++) {
             append("record " + i);
         }
@@ -88,10 +90,10 @@ class ConsistencyCheckTest {
 
     @Test
     void ofTwoCopiesNobodyKnowsWhichIsWrong() {
-        trio = new Trio(2, settings());
+        trio = new TestGroup(2, settings());
         append("a", "b");
-        Trio.Node follower = trio.other(trio.leader());
-        change(follower, batch -> batch.delete(Trio.SPACE, "a".getBytes(UTF_8)));
+        TestGroup.Node follower = trio.other(trio.leader());
+        change(follower, batch -> batch.delete(TestGroup.SPACE, "a".getBytes(UTF_8)));
         trio.pass(SOON);
         assertFalse(follower.has("a"));
         assertTrue(follower.log.diverged() > 0 && trio.leader().log.diverged() > 0);
@@ -108,25 +110,25 @@ class ConsistencyCheckTest {
     /** All take what comes next, and each can lead. */
     private void goOn(int nodes) {
         for (int down = 0; down < nodes; down++) {
-            Trio.Node away = trio.nodes.get(down);
+            TestGroup.Node away = trio.nodes.get(down);
             away.up = false;
             away.epoch = null;
             append("without " + down);
             away.restart();
             trio.pass(SOON);
         }
-        for (Trio.Node node : trio.nodes) {
+        for (TestGroup.Node node : trio.nodes) {
             for (int i = 0; i < nodes; i++) {
                 assertTrue(node.has("without " + i) && node.has("a"), node.id.name());
             }
         }
     }
 
-    private static long comparisons(Trio.Node node) {
+    private static long comparisons(TestGroup.Node node) {
         return node.log.replicas().getFirst().comparisons();
     }
 
-    private static void change(Trio.Node node, Consumer<Batch> change) {
+    private static void change(TestGroup.Node node, Consumer<Batch> change) {
         try (Batch batch = node.store.newBatch()) {
             change.accept(batch);
             node.store.write(batch);
@@ -134,11 +136,11 @@ class ConsistencyCheckTest {
     }
 
     private static RaftSettings settings() {
-        return settings(Trio.settings().retention());
+        return settings(TestGroup.settings().retention());
     }
 
     private static RaftSettings settings(RaftSettings.Retention retention) {
-        RaftSettings plain = Trio.settings();
+        RaftSettings plain = TestGroup.settings();
         return new RaftSettings(
                 plain.sync(),
                 plain.timing(),

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.Test;
 class RaftLogTest {
     private static final int ELECTION_MILLIS = 3_000;
 
-    private final Trio trio = new Trio(3, Trio.settings());
+    private final TestGroup trio = new TestGroup(3, TestGroup.settings());
 
     @Test
     void aRecordIsCommittedOnceAMajorityHasItAndAppliedEverywhere() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         leader.append("a", "b");
         assertEquals(0, leader.committed);
         trio.pass(1);
@@ -43,12 +43,12 @@ class RaftLogTest {
 
     @Test
     void whatATurnAppendsIsOneEntryAndOneSyncOnEachNode() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         trio.pass(1_000);
         List<Long> before = trio.nodes.stream().map(node -> node.store.syncs()).toList();
         leader.append("a", "b", "c", "d");
         trio.pass(1);
-        for (Trio.Node node : trio.nodes) {
+        for (TestGroup.Node node : trio.nodes) {
             // The entry; nobody waits for what it changes.
             assertEquals(1, node.store.syncs() - before.get(node.number), node.id.name());
         }
@@ -57,7 +57,7 @@ class RaftLogTest {
 
     @Test
     void aLoneRecordCostsEachFollowerAFrameAndItsAnswer() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         trio.pass(1_000);
         int heartbeat = leader.framesOut;
         while (leader.framesOut == heartbeat) {
@@ -68,7 +68,7 @@ class RaftLogTest {
         leader.append("a");
         trio.pass(5);
         assertEquals(1, leader.committed);
-        for (Trio.Node node : trio.nodes) {
+        for (TestGroup.Node node : trio.nodes) {
             int frames = node.framesOut - before.get(node.number);
             assertEquals(node.equals(leader) ? 2 : 1, frames, node.id.name());
         }
@@ -81,14 +81,14 @@ class RaftLogTest {
 
     @Test
     void nothingIsCommittedWithoutAMajorityAndAnotherLeaderTakesOver() {
-        Trio.Node first = trio.leader();
+        TestGroup.Node first = trio.leader();
         trio.silent.add(first.number);
         first.append("lost");
         trio.pass(ELECTION_MILLIS);
         assertEquals(0, first.committed);
         assertNull(first.epoch);
         assertTrue(first.events.getLast().startsWith("follow"), first.events.toString());
-        Trio.Node second = trio.leader();
+        TestGroup.Node second = trio.leader();
         assertNotEquals(first, second);
         second.append("kept");
         trio.pass(10);
@@ -103,8 +103,8 @@ class RaftLogTest {
      */
     @Test
     void votesThatTakeLongElectALeader() {
-        Trio slow = new Trio(3, Trio.settings());
-        Trio.Node first = slow.leader();
+        TestGroup slow = new TestGroup(3, TestGroup.settings());
+        TestGroup.Node first = slow.leader();
         slow.pass(1_000);
         slow.latencyMillis = 150;
         slow.pass(1_000);
@@ -120,7 +120,7 @@ class RaftLogTest {
 
     @Test
     void aLeaderReadsWhatItAppendedBeforeItIsCommitted() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         trio.silent.add(leader.number);
         leader.append("a");
         assertTrue(leader.reads("a"));
@@ -128,17 +128,18 @@ class RaftLogTest {
         leader.loop.execute(
                 () -> {
                     try {
-                        leader.log.append(Trio.SHARD, Objects.requireNonNull(leader.epoch), "b");
+                        leader.log.append(
+                                TestGroup.SHARD, Objects.requireNonNull(leader.epoch), "b");
                     } catch (AppendRefused e) {
                         throw new AssertionError(e);
                     }
-                    leader.log.flush(Trio.SHARD);
+                    leader.log.flush(TestGroup.SHARD);
                 });
         assertTrue(leader.reads("b"));
         trio.pass(ELECTION_MILLIS);
         assertFalse(leader.reads("a"));
         trio.silent.clear();
-        Trio.Node next = trio.leader();
+        TestGroup.Node next = trio.leader();
         next.append("c");
         trio.pass(1);
         assertTrue(next.reads("c") && next.has("c"));
@@ -146,7 +147,7 @@ class RaftLogTest {
 
     @Test
     void aLargeEntryThatTakesLongIsSentOnceAndCostsNobodyTheShard() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         trio.pass(1_000);
         int before = leader.bytesOut;
         int size = 20 << 20;
@@ -166,7 +167,7 @@ class RaftLogTest {
 
     @Test
     void anOldEpochIsRefused() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         Epoch now = leader.epoch;
         leader.epoch = new Epoch(1, 0);
         leader.append("a");
@@ -178,7 +179,7 @@ class RaftLogTest {
 
     @Test
     void anAnswerWaitsForTheFollowersDisk() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         trio.nodes.forEach(node -> node.diskHangs = !node.equals(leader));
         leader.append("a");
         trio.pass(100);
@@ -190,7 +191,7 @@ class RaftLogTest {
 
     @Test
     void aLeaderWhoseDiskHangsCommitsWithTheOthersAndThenGivesTheShardAway() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         leader.diskHangs = true;
         leader.append("a");
         trio.pass(100);
@@ -203,7 +204,7 @@ class RaftLogTest {
 
     @Test
     void aStoreThatFailsStopsThisNodeOnceAndTheOthersGoOn() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         leader.store.failNextSync("bad sector");
         leader.append("a");
         trio.pass(ELECTION_MILLIS);
@@ -211,7 +212,7 @@ class RaftLogTest {
         leader.append("b");
         assertEquals("refused: STORE_FAILED", leader.events.getLast());
         leader.up = false;
-        Trio.Node next = trio.leader();
+        TestGroup.Node next = trio.leader();
         next.append("c");
         trio.pass(10);
         assertTrue(next.committed > 0);
@@ -219,13 +220,13 @@ class RaftLogTest {
 
     @Test
     void aRecordThatCantBeAppliedEndsTheLeadershipAndChangesNothing() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         leader.append("a", "half", "b");
         assertTrue(leader.events.contains("refused: NOT_LEADER"), leader.events.toString());
         trio.pass(ELECTION_MILLIS);
         assertTrue(leader.events.stream().anyMatch(event -> event.contains("can't apply half")));
         trio.nodes.forEach(node -> assertFalse(node.has("half")));
-        Trio.Node next = trio.leader();
+        TestGroup.Node next = trio.leader();
         next.append("c");
         trio.pass(300);
         trio.nodes.forEach(node -> assertTrue(node.has("c")));
@@ -233,11 +234,11 @@ class RaftLogTest {
 
     @Test
     void aSpaceThatAFollowersStoreLacksStopsItsReplicaOnly() {
-        Trio.Node older = trio.nodes.getLast();
-        older.store = new MemoryStore(List.of(RaftLog.SPACE, Trio.SPACE));
+        TestGroup.Node older = trio.nodes.getLast();
+        older.store = new MemoryStore(List.of(RaftLog.SPACE, TestGroup.SPACE));
         older.restart();
         trio.silent.add(older.number); // it is not to lead
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         trio.silent.clear();
         leader.append("a", "new");
         trio.pass(1_000);
@@ -253,8 +254,8 @@ class RaftLogTest {
 
     @Test
     void aFollowerThatWasAwayCatchesUpFromTheLog() {
-        Trio.Node leader = trio.leader();
-        Trio.Node away = trio.other(leader);
+        TestGroup.Node leader = trio.leader();
+        TestGroup.Node away = trio.other(leader);
         away.up = false;
         for (int i = 0; i < 50; i++) {
             leader.append("r" + i);
@@ -268,9 +269,9 @@ class RaftLogTest {
 
     @Test
     void aFollowerThatMissedTooMuchIsFilledInParts() {
-        Trio small = new Trio(3, cutOften());
-        Trio.Node leader = small.leader();
-        Trio.Node away = small.other(leader);
+        TestGroup small = new TestGroup(3, cutOften());
+        TestGroup.Node leader = small.leader();
+        TestGroup.Node away = small.other(leader);
         leader.append("before");
         small.pass(500);
         away.up = false;
@@ -289,9 +290,9 @@ class RaftLogTest {
 
     @Test
     void aFillingThatACrashInterruptsBeginsAgain() {
-        Trio small = new Trio(3, cutOften());
-        Trio.Node leader = small.leader();
-        Trio.Node away = small.other(leader);
+        TestGroup small = new TestGroup(3, cutOften());
+        TestGroup.Node leader = small.leader();
+        TestGroup.Node away = small.other(leader);
         away.up = false;
         for (int i = 0; i < 500; i++) {
             leader.append("r" + i);
@@ -301,7 +302,7 @@ class RaftLogTest {
         int interrupted = 0;
         for (int i = 0; i < 20 && away.log.installs() == 0; i++) {
             small.pass(60);
-            StoredGroup stored = StoredGroup.read(away.store, Trio.SHARD);
+            StoredGroup stored = StoredGroup.read(away.store, TestGroup.SHARD);
             if (stored != null && stored.applied() == StoredGroup.INSTALLING && interrupted < 3) {
                 interrupted++;
                 away.restart();
@@ -314,10 +315,10 @@ class RaftLogTest {
 
     @Test
     void leadershipIsHandedOverAndNothingIsLost() {
-        Trio.Node leader = trio.leader();
-        Trio.Node next = trio.other(leader);
+        TestGroup.Node leader = trio.leader();
+        TestGroup.Node next = trio.other(leader);
         leader.append("a");
-        CompletableFuture<Void> done = leader.log.transfer(Trio.SHARD, next.id);
+        CompletableFuture<Void> done = leader.log.transfer(TestGroup.SHARD, next.id);
         trio.pass(1_000);
         assertTrue(done.isDone() && !done.isCompletedExceptionally());
         assertNull(leader.epoch);
@@ -328,10 +329,10 @@ class RaftLogTest {
 
     @Test
     void aHandoverToANodeThatIsGoneFailsAndTheLeaderGoesOn() {
-        Trio.Node leader = trio.leader();
-        Trio.Node gone = trio.other(leader);
+        TestGroup.Node leader = trio.leader();
+        TestGroup.Node gone = trio.other(leader);
         gone.up = false;
-        CompletableFuture<Void> done = leader.log.transfer(Trio.SHARD, gone.id);
+        CompletableFuture<Void> done = leader.log.transfer(TestGroup.SHARD, gone.id);
         for (int i = 0; i < ELECTION_MILLIS; i++) {
             leader.append("r" + i);
             trio.pass(1);
@@ -346,17 +347,17 @@ class RaftLogTest {
 
     @Test
     void aHandoverToAStrangerIsRefused() {
-        Trio.Node leader = trio.leader();
-        CompletableFuture<Void> done = leader.log.transfer(Trio.SHARD, new NodeId("stranger"));
+        TestGroup.Node leader = trio.leader();
+        CompletableFuture<Void> done = leader.log.transfer(TestGroup.SHARD, new NodeId("stranger"));
         trio.pass(1);
         assertTrue(done.isCompletedExceptionally());
     }
 
     @Test
     void everybodyHearsWhoLeads() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         trio.pass(500);
-        for (Trio.Node node : trio.nodes) {
+        for (TestGroup.Node node : trio.nodes) {
             String all =
                     "leads with "
                             + trio.nodes.stream()
@@ -369,8 +370,8 @@ class RaftLogTest {
 
     @Test
     void aFollowerThatIsAwayIsNotInSyncAndIsAgainOnceItHasAll() {
-        Trio.Node leader = trio.leader();
-        Trio.Node away = trio.other(leader);
+        TestGroup.Node leader = trio.leader();
+        TestGroup.Node away = trio.other(leader);
         trio.pass(500);
         away.up = false;
         trio.pass(1_000);
@@ -388,14 +389,14 @@ class RaftLogTest {
 
     @Test
     void numbersSayWhereAReplicaStands() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         leader.append("a");
         trio.pass(500);
         int term = Objects.requireNonNull(leader.epoch).term();
         ReplicaStats stats = leader.log.replicas().getFirst();
         assertEquals(
                 new ReplicaStats(
-                        Trio.SHARD, 1, term, ReplicaStats.Role.LEADER, 1, 2, 2, 2, false, 0),
+                        TestGroup.SHARD, 1, term, ReplicaStats.Role.LEADER, 1, 2, 2, 2, false, 0),
                 stats);
         leader.log.close();
         leader.loop.runUntilIdle();
@@ -404,9 +405,9 @@ class RaftLogTest {
 
     @Test
     void aShardThatIsNotHeldIsNeitherOpenNorMissed() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         ShardId other = new ShardId(7);
-        assertTrue(leader.log.holds(Trio.SHARD));
+        assertTrue(leader.log.holds(TestGroup.SHARD));
         assertFalse(leader.log.holds(other));
         assertTrue(leader.log.transfer(other, leader.id).isCompletedExceptionally());
         leader.log.received(trio.other(leader).id, other, 1, new byte[] {1, 2, 3});
@@ -415,20 +416,20 @@ class RaftLogTest {
 
     @Test
     void allKilledAtOnceComeBackWithWhatWasAcknowledged() {
-        Trio.Node leader = trio.leader();
+        TestGroup.Node leader = trio.leader();
         leader.append("a");
         trio.pass(1);
         assertEquals(1, leader.committed);
-        trio.nodes.forEach(Trio.Node::restart);
-        Trio.Node next = trio.leader();
+        trio.nodes.forEach(TestGroup.Node::restart);
+        TestGroup.Node next = trio.leader();
         assertTrue(next.has("a"));
     }
 
     @Test
     void aNodeWithAnEmptiedDiskHasNoVote() {
         GroupConfiguration before = trio.generation();
-        Trio.Node node = trio.nodes.getFirst();
-        node.store = new MemoryStore(List.of(RaftLog.SPACE, Trio.SPACE));
+        TestGroup.Node node = trio.nodes.getFirst();
+        node.store = new MemoryStore(List.of(RaftLog.SPACE, TestGroup.SPACE));
         RaftLog<String> log =
                 RaftLog.create(
                         new RaftHost(
@@ -439,15 +440,15 @@ class RaftLogTest {
                                 node.committer,
                                 node.committer,
                                 99),
-                        Trio.settings(),
+                        TestGroup.settings(),
                         new NoListener());
-        log.place(Trio.SHARD, before);
+        log.place(TestGroup.SHARD, before);
         node.loop.execute(
                 () -> {
                     var e =
                             assertThrows(
                                     IllegalStateException.class,
-                                    () -> log.open(Trio.SHARD, node.loop, node));
+                                    () -> log.open(TestGroup.SHARD, node.loop, node));
                     assertTrue(String.valueOf(e.getMessage()).contains("no replica"));
                 });
         node.loop.runOne();
@@ -456,8 +457,8 @@ class RaftLogTest {
 
     @Test
     void aSingleReplicaCommitsAlone() {
-        Trio alone = new Trio(1, Trio.settings());
-        Trio.Node node = alone.leader();
+        TestGroup alone = new TestGroup(1, TestGroup.settings());
+        TestGroup.Node node = alone.leader();
         node.append("a");
         alone.pass(1);
         assertEquals(1, node.committed);
@@ -467,8 +468,8 @@ class RaftLogTest {
 
     @Test
     void withoutWaitingForTheDiskAMajoritysMemoryIsEnough() {
-        Trio lax = new Trio(3, RaftSettings.of(new SyncPolicy.LeftToSystem()));
-        Trio.Node leader = lax.leader();
+        TestGroup lax = new TestGroup(3, RaftSettings.of(new SyncPolicy.LeftToSystem()));
+        TestGroup.Node leader = lax.leader();
         long syncs = leader.store.syncs();
         leader.append("a");
         lax.pass(1);
@@ -480,8 +481,8 @@ class RaftLogTest {
     @Test
     void whatIsToldToBeCommittedIsInTheStore() {
         for (SyncPolicy policy : List.of(new SyncPolicy.Always(), new SyncPolicy.LeftToSystem())) {
-            Trio alone = new Trio(1, RaftSettings.of(policy));
-            Trio.Node node = alone.leader();
+            TestGroup alone = new TestGroup(1, RaftSettings.of(policy));
+            TestGroup.Node node = alone.leader();
             node.whenCommitted = () -> assertTrue(node.has("a"));
             node.append("a");
             alone.pass(1);
@@ -492,7 +493,7 @@ class RaftLogTest {
     }
 
     static RaftSettings cutOften() {
-        RaftSettings plain = Trio.settings();
+        RaftSettings plain = TestGroup.settings();
         return new RaftSettings(
                 plain.sync(),
                 plain.timing(),

@@ -25,16 +25,16 @@ class ReconfigurationTest {
     private static final int ELECTION_MILLIS = 3_000;
     private static final int HEARTBEAT_MILLIS = 200;
 
-    private final Trio five = new Trio(5, 3, Trio.settings());
+    private final TestGroup five = new TestGroup(5, 3, TestGroup.settings());
 
     @Test
     void aNodeTakesTheSeatOfAnother() {
-        Trio.Node leader = five.leader();
+        TestGroup.Node leader = five.leader();
         leader.append("a");
         five.pass(500);
-        Trio.Node leaving = other(leader);
-        Trio.Node coming = five.nodes.get(3);
-        List<Trio.Node> next = swap(leaving, coming);
+        TestGroup.Node leaving = other(leader);
+        TestGroup.Node coming = five.nodes.get(3);
+        List<TestGroup.Node> next = swap(leaving, coming);
         CompletableFuture<Void> done = reassign(leader, next);
         five.pass(ELECTION_MILLIS);
         assertTrue(done.isDone() && !done.isCompletedExceptionally());
@@ -43,7 +43,7 @@ class ReconfigurationTest {
         next.forEach(node -> assertTrue(node.has("a") && node.has("b"), node.id.name()));
         assertEquals("unseated", leaving.events.getLast());
         assertFalse(leaving.has("a"));
-        assertFalse(leaving.log.holds(Trio.SHARD));
+        assertFalse(leaving.log.holds(TestGroup.SHARD));
         assertEquals(2, Objects.requireNonNull(five.leader().epoch).generation());
         noFailures();
     }
@@ -51,7 +51,7 @@ class ReconfigurationTest {
     /** Each voter stands for election first in its part of the shards. */
     @Test
     void theFirstVoterLeadsANewShardAtOnce() {
-        Trio trio = new Trio(3, Trio.settings());
+        TestGroup trio = new TestGroup(3, TestGroup.settings());
         trio.latencyMillis = 5;
         trio.pass(50);
         assertNotNull(trio.nodes.getFirst().epoch);
@@ -60,8 +60,8 @@ class ReconfigurationTest {
     /** Nodes that start together are not ready at one moment. */
     @Test
     void whoOpensTheShardLaterHasBeenAskedForItsVote() {
-        Trio trio = new Trio(3, Trio.settings());
-        trio.nodes.forEach(Trio.Node::boot);
+        TestGroup trio = new TestGroup(3, TestGroup.settings());
+        trio.nodes.forEach(TestGroup.Node::boot);
         trio.nodes.getFirst().open();
         trio.pass(500);
         assertNull(trio.nodes.getFirst().epoch);
@@ -74,14 +74,14 @@ class ReconfigurationTest {
     @Test
     void theShardIsLedAgainSoonAndByTheSameNode() {
         for (int begins = 0; begins < HEARTBEAT_MILLIS; begins += 9) {
-            Trio trio = new Trio(4, 3, Trio.settings());
+            TestGroup trio = new TestGroup(4, 3, TestGroup.settings());
             trio.latencyMillis = 1 + begins % 3;
             trio.syncMillis = 1 + begins % 4;
-            Trio.Node leader = trio.leader();
+            TestGroup.Node leader = trio.leader();
             trio.pass(500 + begins);
-            List<Trio.Node> next = new ArrayList<>(trio.nodes.subList(0, 3));
+            List<TestGroup.Node> next = new ArrayList<>(trio.nodes.subList(0, 3));
             next.set(next.indexOf(trio.other(leader)), trio.nodes.get(3));
-            leader.log.reassign(Trio.SHARD, trio.generation().next(Trio.voters(next)));
+            leader.log.reassign(TestGroup.SHARD, trio.generation().next(TestGroup.voters(next)));
             int millis = 0;
             while (leader.epoch == null || leader.epoch.generation() == 1) {
                 trio.pass(1);
@@ -95,8 +95,8 @@ class ReconfigurationTest {
 
     @Test
     void aReplacedDiskIsFilledAndItsNodeVotesAgain() {
-        Trio.Node leader = five.leader();
-        Trio.Node wiped = other(leader);
+        TestGroup.Node leader = five.leader();
+        TestGroup.Node wiped = other(leader);
         leader.append("a");
         five.pass(500);
         wiped.replaceDisk();
@@ -105,7 +105,7 @@ class ReconfigurationTest {
         reassign(leader, five.nodes.subList(0, 3));
         five.pass(ELECTION_MILLIS);
         assertTrue(wiped.has("a"));
-        Trio.Node gone = five.leader().equals(wiped) ? leader : five.leader();
+        TestGroup.Node gone = five.leader().equals(wiped) ? leader : five.leader();
         gone.up = false;
         five.pass(ELECTION_MILLIS);
         append("b");
@@ -136,8 +136,8 @@ class ReconfigurationTest {
     void whoWasAwayMeanwhileGivesUpWhatItHas() {
         append("a");
         five.pass(500);
-        Trio.Node leader = five.leader();
-        Trio.Node away = other(leader);
+        TestGroup.Node leader = five.leader();
+        TestGroup.Node away = other(leader);
         away.up = false;
         done(reassign(leader, swap(away, five.nodes.get(3))));
         assertTrue(away.has("a"));
@@ -146,43 +146,43 @@ class ReconfigurationTest {
         assertFalse(away.has("a"));
         assertEquals("unseated", away.events.getLast());
         away.restart();
-        assertFalse(away.log.holds(Trio.SHARD), "what it gave up stays so");
-        assertNull(StoredGroup.readBefore(away.store, Trio.SHARD, 2));
+        assertFalse(away.log.holds(TestGroup.SHARD), "what it gave up stays so");
+        assertNull(StoredGroup.readBefore(away.store, TestGroup.SHARD, 2));
     }
 
     @Test
     void whoWasAwayAsksTheLeaderIfAllOtherVotersHaveLeft() {
         append("a");
         five.pass(500);
-        Trio.Node leader = five.leader();
-        Trio.Node away = other(leader);
+        TestGroup.Node leader = five.leader();
+        TestGroup.Node away = other(leader);
         away.up = false;
-        List<Trio.Node> added = five.nodes.subList(3, 5);
+        List<TestGroup.Node> added = five.nodes.subList(3, 5);
         done(reassign(leader, swap(away, added.get(0))));
         done(reassign(five.leader(), List.of(added.get(0), added.get(1), leader)));
         done(reassign(five.leader(), added));
         five.pass(ELECTION_MILLIS);
         five.nodes.subList(0, 3).stream()
                 .filter(node -> !node.equals(away))
-                .forEach(node -> assertFalse(node.log.holds(Trio.SHARD), node.id.name()));
+                .forEach(node -> assertFalse(node.log.holds(TestGroup.SHARD), node.id.name()));
         away.restart();
         five.pass(5 * ELECTION_MILLIS);
-        assertTrue(away.log.holds(Trio.SHARD));
-        Trio.Node now = five.leader();
-        away.log.ask(Trio.SHARD, now.id, Objects.requireNonNull(now.epoch).generation());
+        assertTrue(away.log.holds(TestGroup.SHARD));
+        TestGroup.Node now = five.leader();
+        away.log.ask(TestGroup.SHARD, now.id, Objects.requireNonNull(now.epoch).generation());
         five.pass(500);
-        assertFalse(away.log.holds(Trio.SHARD));
+        assertFalse(away.log.holds(TestGroup.SHARD));
     }
 
     @Test
     void aVoterThatWasAwayDuringTheSealIsFilledAnew() {
         append("a");
         five.pass(500);
-        Trio.Node leader = five.leader();
-        Trio.Node away = other(leader);
-        Trio.Node third = five.nodes.get(3 - leader.number - away.number);
+        TestGroup.Node leader = five.leader();
+        TestGroup.Node away = other(leader);
+        TestGroup.Node third = five.nodes.get(3 - leader.number - away.number);
         away.up = false;
-        List<Trio.Node> order = List.of(third, away, leader);
+        List<TestGroup.Node> order = List.of(third, away, leader);
         done(reassign(leader, order));
         append("b");
         away.restart();
@@ -193,19 +193,19 @@ class ReconfigurationTest {
 
     @Test
     void whoMissedTooMuchIsFilledBehindTheSealThoughTheThirdIsGone() {
-        Trio small = new Trio(3, RaftLogTest.cutOften());
-        Trio.Node leader = small.leader();
-        Trio.Node away = small.other(leader);
-        Trio.Node third = small.nodes.get(3 - leader.number - away.number);
+        TestGroup small = new TestGroup(3, RaftLogTest.cutOften());
+        TestGroup.Node leader = small.leader();
+        TestGroup.Node away = small.other(leader);
+        TestGroup.Node third = small.nodes.get(3 - leader.number - away.number);
         away.up = false;
         for (int i = 0; i < 500; i++) {
             leader.append("r" + i);
             small.pass(1);
         }
         GroupConfiguration next =
-                small.generation().next(Trio.voters(List.of(third, away, leader)));
-        leader.log.reassign(Trio.SHARD, next);
-        while (!next.equals(leader.log.generation(Trio.SHARD))) {
+                small.generation().next(TestGroup.voters(List.of(third, away, leader)));
+        leader.log.reassign(TestGroup.SHARD, next);
+        while (!next.equals(leader.log.generation(TestGroup.SHARD))) {
             third.run();
             leader.run();
         }
@@ -216,18 +216,18 @@ class ReconfigurationTest {
         small.leader().append("after");
         small.pass(500);
         assertTrue(leader.has("after") && away.has("after"));
-        assertNull(StoredGroup.readBefore(away.store, Trio.SHARD, 2));
+        assertNull(StoredGroup.readBefore(away.store, TestGroup.SHARD, 2));
     }
 
     @Test
     void aLeaderMayLeave() {
         append("a");
         five.pass(500);
-        Trio.Node leader = five.leader();
+        TestGroup.Node leader = five.leader();
         CompletableFuture<Void> done = reassign(leader, swap(leader, five.nodes.get(4)));
         done(done);
         assertNotEquals(leader, five.leader());
-        assertFalse(leader.log.holds(Trio.SHARD));
+        assertFalse(leader.log.holds(TestGroup.SHARD));
         append("b");
         five.pass(1_000);
         assertTrue(five.nodes.get(4).has("a") && five.nodes.get(4).has("b"));
@@ -237,8 +237,8 @@ class ReconfigurationTest {
     void aNewVoterThatCrashesWhileItIsEmptyIsFilledLater() {
         append("a");
         five.pass(500);
-        Trio.Node leader = five.leader();
-        Trio.Node coming = five.nodes.get(3);
+        TestGroup.Node leader = five.leader();
+        TestGroup.Node coming = five.nodes.get(3);
         reassign(leader, swap(other(leader), coming));
         for (int i = 0; i < 500 && !coming.assigned; i++) {
             five.pass(1);
@@ -254,12 +254,12 @@ class ReconfigurationTest {
     void allKilledBehindTheSealComeBackInTheNextGeneration() {
         append("a");
         five.pass(500);
-        Trio.Node leader = five.leader();
+        TestGroup.Node leader = five.leader();
         reassign(leader, swap(other(leader), five.nodes.get(3)));
-        for (int i = 0; i < 100 && leader.log.generation(Trio.SHARD).number() == 1; i++) {
+        for (int i = 0; i < 100 && leader.log.generation(TestGroup.SHARD).number() == 1; i++) {
             five.pass(1);
         }
-        five.nodes.forEach(Trio.Node::restart);
+        five.nodes.forEach(TestGroup.Node::restart);
         assertEquals(2, Objects.requireNonNull(five.leader().epoch).generation());
         assertTrue(five.leader().has("a"));
         noFailures();
@@ -267,10 +267,10 @@ class ReconfigurationTest {
 
     @Test
     void whatCantBeDoneIsRefusedAndTheLeaderGoesOn() {
-        Trio.Node leader = five.leader();
+        TestGroup.Node leader = five.leader();
         five.pass(500);
         GroupConfiguration now = five.generation();
-        List<Voter> spare = Trio.voters(five.nodes.subList(3, 5));
+        List<Voter> spare = TestGroup.voters(five.nodes.subList(3, 5));
         Voter self = new Voter(leader.id, leader.log.disk());
         refused(leader, now.next(List.of(self, spare.get(0), spare.get(1))), "have to be");
         refused(leader, now.next(now.voters()), "these voters already");
@@ -283,7 +283,7 @@ class ReconfigurationTest {
 
     @Test
     void aStepTowardsOtherVotersKeepsEnoughOfTheOld() {
-        List<Voter> all = Trio.voters(five.nodes);
+        List<Voter> all = TestGroup.voters(five.nodes);
         GroupConfiguration now = five.generation();
         List<NodeId> inSync = five.nodes.subList(0, 3).stream().map(node -> node.id).toList();
         List<Voter> wanted = List.of(all.get(0), all.get(3), all.get(4));
@@ -299,7 +299,7 @@ class ReconfigurationTest {
 
     @Test
     void aSingleVoterStaysUntilAnotherHasAll() {
-        List<Voter> all = Trio.voters(five.nodes);
+        List<Voter> all = TestGroup.voters(five.nodes);
         GroupConfiguration now = new GroupConfiguration(1, all.subList(0, 1));
         List<Voter> wanted = all.subList(1, 2);
         GroupConfiguration step = now.towards(wanted, List.of(all.get(0).node()));
@@ -312,12 +312,12 @@ class ReconfigurationTest {
     void oneNodeGoesOnAloneAndGrowsAgain() {
         append("a");
         five.pass(500);
-        List<Trio.Node> voters = five.nodes.subList(0, 3);
-        Trio.Node left = voters.getFirst();
+        List<TestGroup.Node> voters = five.nodes.subList(0, 3);
+        TestGroup.Node left = voters.getFirst();
         voters.forEach(node -> node.up = node.equals(left));
         five.pass(ELECTION_MILLIS);
         assertNull(left.epoch);
-        done(left.log.recoverAlone(Trio.SHARD));
+        done(left.log.recoverAlone(TestGroup.SHARD));
         assertEquals(65, Objects.requireNonNull(left.epoch).generation());
         append("b");
 
@@ -339,13 +339,13 @@ class ReconfigurationTest {
 
     @Test
     void whatNobodyKnowsToBeCommittedIsKeptByARecovery() {
-        Trio.Node leader = five.leader();
+        TestGroup.Node leader = five.leader();
         five.pass(500);
         five.nodes.forEach(node -> node.up = node.equals(leader));
         leader.append("maybe");
         five.pass(ELECTION_MILLIS);
         assertFalse(leader.has("maybe"));
-        done(leader.log.recoverAlone(Trio.SHARD));
+        done(leader.log.recoverAlone(TestGroup.SHARD));
         assertTrue(leader.has("maybe"));
     }
 
@@ -353,10 +353,10 @@ class ReconfigurationTest {
     void aStoppedNodesStoreIsRecoveredToo() {
         append("a");
         five.pass(500);
-        Trio.Node left = five.nodes.getFirst();
+        TestGroup.Node left = five.nodes.getFirst();
         five.nodes.forEach(node -> node.up = node.equals(left));
         left.store = left.store.crash();
-        GroupConfiguration begun = RaftLog.recoverAlone(left.store, left.id, Trio.SHARD);
+        GroupConfiguration begun = RaftLog.recoverAlone(left.store, left.id, TestGroup.SHARD);
         assertEquals(List.of(new Voter(left.id, left.log.disk())), begun.voters());
         left.restart();
         assertEquals(left, five.leader());
@@ -366,50 +366,51 @@ class ReconfigurationTest {
     /** Of two copies the one whose last entry has the higher term has more. */
     @Test
     void aStoppedNodeTellsWhereItsLogEnds() {
-        Trio.Node leader = five.leader();
+        TestGroup.Node leader = five.leader();
         append("a");
         five.pass(500);
         StoredReplica stored =
                 Objects.requireNonNull(
-                        StoredReplica.read(leader.store.crash(), leader.id, Trio.SHARD));
+                        StoredReplica.read(leader.store.crash(), leader.id, TestGroup.SHARD));
         assertEquals(Objects.requireNonNull(leader.epoch).term(), stored.lastTerm());
         assertEquals(2, stored.lastIndex());
     }
 
     @Test
     void thereIsNothingToRecoverWhereSomebodyLeadsOrNothingIs() {
-        Trio.Node leader = five.leader();
+        TestGroup.Node leader = five.leader();
         five.pass(500);
-        assertTrue(failure(leader.log.recoverAlone(Trio.SHARD)).contains("has a leader"));
-        assertTrue(failure(other(leader).log.recoverAlone(Trio.SHARD)).contains("has a leader"));
-        Trio.Node spare = five.nodes.get(4);
-        assertTrue(failure(spare.log.recoverAlone(Trio.SHARD)).contains("no replica"));
+        assertTrue(failure(leader.log.recoverAlone(TestGroup.SHARD)).contains("has a leader"));
+        assertTrue(
+                failure(other(leader).log.recoverAlone(TestGroup.SHARD)).contains("has a leader"));
+        TestGroup.Node spare = five.nodes.get(4);
+        assertTrue(failure(spare.log.recoverAlone(TestGroup.SHARD)).contains("no replica"));
         assertThrows(
                 IllegalStateException.class,
-                () -> RaftLog.recoverAlone(spare.store, spare.id, Trio.SHARD));
+                () -> RaftLog.recoverAlone(spare.store, spare.id, TestGroup.SHARD));
     }
 
     private void append(String record) {
-        Trio.Node leader = five.leader();
+        TestGroup.Node leader = five.leader();
         int before = leader.committed;
         leader.append(record);
         five.pass(10);
         assertEquals(before + 1, leader.committed, record);
     }
 
-    private CompletableFuture<Void> reassign(Trio.Node leader, List<Trio.Node> nodes) {
-        GroupConfiguration now = Objects.requireNonNull(leader.log.generation(Trio.SHARD));
-        return leader.log.reassign(Trio.SHARD, now.next(Trio.voters(nodes)));
+    private CompletableFuture<Void> reassign(TestGroup.Node leader, List<TestGroup.Node> nodes) {
+        GroupConfiguration now = Objects.requireNonNull(leader.log.generation(TestGroup.SHARD));
+        return leader.log.reassign(TestGroup.SHARD, now.next(TestGroup.voters(nodes)));
     }
 
     /** The first three with one in the place of another. */
-    private List<Trio.Node> swap(Trio.Node leaving, Trio.Node coming) {
-        List<Trio.Node> next = new ArrayList<>(five.nodes.subList(0, 3));
+    private List<TestGroup.Node> swap(TestGroup.Node leaving, TestGroup.Node coming) {
+        List<TestGroup.Node> next = new ArrayList<>(five.nodes.subList(0, 3));
         next.set(next.indexOf(leaving), coming);
         return next;
     }
 
-    private Trio.Node other(Trio.Node than) {
+    private TestGroup.Node other(TestGroup.Node than) {
         return five.other(than);
     }
 
@@ -421,8 +422,8 @@ class ReconfigurationTest {
         assertFalse(future.isCompletedExceptionally(), () -> failure(future));
     }
 
-    private void refused(Trio.Node node, GroupConfiguration next, String why) {
-        String failure = failure(node.log.reassign(Trio.SHARD, next));
+    private void refused(TestGroup.Node node, GroupConfiguration next, String why) {
+        String failure = failure(node.log.reassign(TestGroup.SHARD, next));
         assertTrue(failure.contains(why), failure);
     }
 

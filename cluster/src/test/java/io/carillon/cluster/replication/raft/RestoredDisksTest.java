@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 class RestoredDisksTest {
     private static final int ELECTION_MILLIS = 3_000;
 
-    private Trio trio = new Trio(3, Trio.settings());
+    private TestGroup trio = new TestGroup(3, TestGroup.settings());
 
     @Test
     void whatOnlyTheThirdHadIsVoidAndItIsFilledAnew() {
         restoreTwo(20);
         append("c1", "c2", "c3");
-        Trio.Node third = trio.nodes.get(2);
+        TestGroup.Node third = trio.nodes.get(2);
         third.restart();
         trio.pass(2 * ELECTION_MILLIS);
         sameOnAll();
@@ -30,7 +30,7 @@ class RestoredDisksTest {
 
     @Test
     void alsoIfTheThirdHasCutItsLog() {
-        trio = new Trio(3, RaftLogTest.cutOften());
+        trio = new TestGroup(3, RaftLogTest.cutOften());
         restoreTwo(400);
         append("c1", "c2", "c3");
         trio.nodes.get(2).restart();
@@ -43,7 +43,7 @@ class RestoredDisksTest {
     void itStaysVoidOverARestartAndLeadsNobody() {
         restoreTwo(20);
         append("c1", "c2", "c3");
-        Trio.Node third = trio.nodes.get(2);
+        TestGroup.Node third = trio.nodes.get(2);
         third.restart();
         for (int i = 0; i < 2 * ELECTION_MILLIS && !isVoid(third); i++) {
             trio.pass(1);
@@ -53,7 +53,7 @@ class RestoredDisksTest {
         third.restart();
         trio.pass(2 * ELECTION_MILLIS);
         assertNull(third.epoch);
-        trio.nodes.subList(0, 2).forEach(Trio.Node::restart);
+        trio.nodes.subList(0, 2).forEach(TestGroup.Node::restart);
         trio.pass(2 * ELECTION_MILLIS);
         sameOnAll();
         leadEach();
@@ -62,7 +62,7 @@ class RestoredDisksTest {
     @Test
     void alsoIfItHadElectionsThatTheOthersHaveLost() {
         for (int elections = 1; elections < 5; elections++) {
-            trio = new Trio(3, Trio.settings());
+            trio = new TestGroup(3, TestGroup.settings());
             restoreTwo(20, elections); // to where nothing was appended yet
             append("c1", "c2", "c3");
             trio.nodes.get(2).restart();
@@ -74,8 +74,8 @@ class RestoredDisksTest {
 
     @Test
     void aFollowerThatLostWhatItHadAcknowledgedGetsItAgainFromTheSameLeader() {
-        Trio.Node leader = trio.leader();
-        Trio.Node follower = trio.other(leader);
+        TestGroup.Node leader = trio.leader();
+        TestGroup.Node follower = trio.other(leader);
         append("a");
         trio.pass(500);
         MemoryStore snapshot = follower.snapshot();
@@ -90,8 +90,8 @@ class RestoredDisksTest {
         assertTrue(follower.has("b1") && follower.has("b3") && follower.has("c"));
     }
 
-    private static boolean isVoid(Trio.Node node) {
-        StoredGroup stored = StoredGroup.read(node.store, Trio.SHARD);
+    private static boolean isVoid(TestGroup.Node node) {
+        StoredGroup stored = StoredGroup.read(node.store, TestGroup.SHARD);
         return stored != null && stored.applied() == StoredGroup.INSTALLING;
     }
 
@@ -104,9 +104,9 @@ class RestoredDisksTest {
         trio.leader();
         append(before);
         trio.pass(500);
-        List<MemoryStore> snapshots = trio.nodes.stream().map(Trio.Node::snapshot).toList();
+        List<MemoryStore> snapshots = trio.nodes.stream().map(TestGroup.Node::snapshot).toList();
         for (int i = 0; i < elections; i++) {
-            Trio.Node leader = trio.leader();
+            TestGroup.Node leader = trio.leader();
             leader.up = false;
             leader.epoch = null;
             trio.leader();
@@ -119,7 +119,7 @@ class RestoredDisksTest {
         trio.pass(500);
         trio.nodes.forEach(node -> assertTrue(node.has("b" + (lost - 1))));
         trio.nodes.forEach(node -> node.up = false);
-        for (Trio.Node node : trio.nodes.subList(0, 2)) {
+        for (TestGroup.Node node : trio.nodes.subList(0, 2)) {
             node.store = snapshots.get(node.number);
             node.restart();
         }
@@ -134,7 +134,7 @@ class RestoredDisksTest {
     }
 
     private void sameOnAll() {
-        for (Trio.Node node : trio.nodes) {
+        for (TestGroup.Node node : trio.nodes) {
             assertTrue(node.has("c1") && node.has("c3"), node.id.name());
             assertFalse(node.has("b0") || node.has("b5"), node.id.name());
         }
@@ -142,7 +142,7 @@ class RestoredDisksTest {
 
     /** Whoever leads has all, and the others get what it appends. */
     private void leadEach() {
-        for (Trio.Node down : trio.nodes) {
+        for (TestGroup.Node down : trio.nodes) {
             down.up = false;
             down.epoch = null;
             trio.pass(ELECTION_MILLIS);
@@ -150,7 +150,7 @@ class RestoredDisksTest {
             down.restart();
             trio.pass(ELECTION_MILLIS);
         }
-        for (Trio.Node node : trio.nodes) {
+        for (TestGroup.Node node : trio.nodes) {
             for (int i = 0; i < 3; i++) {
                 assertTrue(node.has("without " + i), node.id + " lacks " + i);
             }

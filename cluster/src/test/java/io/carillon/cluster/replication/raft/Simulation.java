@@ -43,7 +43,7 @@ final class Simulation {
     private final Map<String, Integer> leaders = new HashMap<>();
     private final List<String> bad = new ArrayList<>();
     private final List<GroupConfiguration> bootstrapRecord = new ArrayList<>();
-    private final Reseats reseats;
+    private final VoterChanges reseats;
     private boolean chaos = true;
     private boolean load = true;
     private long eventOrder;
@@ -63,7 +63,7 @@ final class Simulation {
     }
 
     /**
-     * What came of a run.
+     * The outcome of a run.
      *
      * @param trace a hash over all that was sent and when
      * @param bad broken promises; empty if all is well
@@ -83,7 +83,7 @@ final class Simulation {
     private Simulation(long seed, boolean safe) {
         this.random = new Random(seed);
         this.safe = safe;
-        this.reseats = new Reseats(random, nodes, SHARDS);
+        this.reseats = new VoterChanges(random, nodes, SHARDS);
         for (int shard = 0; shard < SHARDS; shard++) {
             acknowledged.add(new HashSet<>());
         }

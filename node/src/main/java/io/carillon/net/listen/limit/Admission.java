@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * ones are told why, a bounded number of them at once, or closed. Any thread.
  */
 public final class Admission {
-    /** What becomes of a new connection. */
+    /** The decision on a new connection. */
     public enum Verdict {
         ADMIT,
         /** To be told that the broker is full. */

@@ -54,7 +54,7 @@ public final class Scaling {
     /** Not limited by the plan: each node's log limits what it sends. */
     private static final long FILL_BYTES_PER_SECOND = Long.MAX_VALUE;
 
-    /** What a node knows of the cluster, and is asked for. */
+    /** The node's knowledge of the cluster, and its operator's requests. */
     public record Dependencies(
             NodePlacement self,
             Members members,

@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How many connections an address may open in some time. */
+/** Tests how many connections an address may open in some time. */
 final class AddressRateTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 

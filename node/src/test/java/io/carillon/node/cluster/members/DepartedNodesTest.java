@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Who has left may go on for a while: what follows from its end waits. */
+/** Tests that a node that has left may go on for a while: what follows from its end waits. */
 class DepartedNodesTest {
     private static final NodeId NODE = new NodeId("n1");
     private static final DiskId DISK = new DiskId(0, 7);

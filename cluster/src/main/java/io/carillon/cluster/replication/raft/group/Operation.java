@@ -16,7 +16,7 @@ public sealed interface Operation {
     record Seal(GroupConfiguration next) implements Operation {}
 
     /**
-     * What the records of a turn change: a handle, whose bytes may be on the disk only. On the
+     * The changes of a turn's records: a handle, whose bytes may be on the disk only. On the
      * shard's loop.
      */
     final class Records implements Operation {

@@ -40,7 +40,7 @@ public record RaftSettings(
             long heapBytesPerShard) {}
 
     /**
-     * When the log is cut, whichever comes first.
+     * The limits at which the log is cut, whichever comes first.
      *
      * @param entriesMax entries since the last cut
      * @param bytesMax bytes since the last cut
@@ -56,7 +56,7 @@ public record RaftSettings(
             long fillBytesPerSecond) {}
 
     /**
-     * How a shard's copies are compared.
+     * The interval and rate for comparing a shard's copies.
      *
      * @param everyMillis from one time to the next
      * @param bytesPerSecond of states that this node reads for it at most

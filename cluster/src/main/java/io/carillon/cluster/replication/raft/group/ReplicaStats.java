@@ -25,7 +25,7 @@ public record ReplicaStats(
         boolean filling,
         long comparisons) {
 
-    /** What a replica does. */
+    /** The role of a replica. */
     public enum Role {
         LEADER,
         FOLLOWER,

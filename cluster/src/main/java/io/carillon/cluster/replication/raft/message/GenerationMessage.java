@@ -15,7 +15,7 @@ public sealed interface GenerationMessage {
     int ASK = 1;
     int NOTICE = 2;
 
-    /** Who has the shard? Asked by who got a frame of a generation that it doesn't know. */
+    /** Asks who has the shard, after a frame of an unknown generation. */
     record Ask() implements GenerationMessage {}
 
     /**

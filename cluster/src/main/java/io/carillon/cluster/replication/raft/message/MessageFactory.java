@@ -32,7 +32,7 @@ public final class MessageFactory {
         this.members = members;
     }
 
-    /** What a request and its answer are told apart by. */
+    /** The id that pairs a request with its answer. */
     public record Ticket(long query, long flow) {
         public static final Ticket NONE = new Ticket(0, 0);
     }

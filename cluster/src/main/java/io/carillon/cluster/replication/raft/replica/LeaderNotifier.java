@@ -19,7 +19,7 @@ final class LeaderNotifier {
     private final LeaderListener listener;
     private @Nullable Told told;
 
-    /** What was told last. */
+    /** The last notification. */
     private record Told(Epoch epoch, boolean leads, @Nullable NodeId leader, Set<NodeId> inSync) {}
 
     LeaderNotifier(

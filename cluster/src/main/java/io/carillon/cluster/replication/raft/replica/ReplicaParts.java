@@ -86,7 +86,7 @@ public record ReplicaParts<R>(
                 Runnable touched, Consumer<RuntimeException> broken, IntConsumer isVoid);
     }
 
-    /** What the replicas of a node share. */
+    /** The parts that the replicas of a node share. */
     public record Shared(
             RaftHost host,
             RaftSettings settings,

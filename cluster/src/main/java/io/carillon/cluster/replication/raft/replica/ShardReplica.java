@@ -286,7 +286,7 @@ public final class ShardReplica<R> {
         loop.execute(() -> milestones.isVoid(why, leaderTerm));
     }
 
-    /** What the comparison with the other replicas sees of this one. */
+    /** This replica, as the comparison with the others sees it. */
     private final class ComparedState implements ConsistencyCheck.Listener {
         @Override
         public void digest(long index, LongConsumer done) {

@@ -26,7 +26,7 @@ public final class ConsistencyCheck {
     /** The entry that the digests belong to. */
     private long index;
 
-    /** What the replica does for it. */
+    /** The replica's side of the check. */
     public interface Listener {
 
         /** Makes a digest of the state behind that entry, unless the replica is further already. */

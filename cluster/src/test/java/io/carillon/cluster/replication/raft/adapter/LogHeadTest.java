@@ -20,7 +20,7 @@ import io.microraft.model.log.SnapshotEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What MicroRaft's own log does, and what is made of it. */
+/** Tests what MicroRaft's own log does, and what is made of it. */
 class LogHeadTest {
     private static final GroupConfiguration GENERATION =
             new GroupConfiguration(1, List.of(new Voter(new NodeId("a"), new DiskId(1, 1))));

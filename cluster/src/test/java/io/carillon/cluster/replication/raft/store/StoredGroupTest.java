@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What a group writes is what it finds at the next start. */
+/** Tests that what a group writes is what it finds at the next start. */
 class StoredGroupTest {
     private static final ShardId SHARD = new ShardId(7);
     private static final GroupConfiguration GENERATION =

@@ -12,11 +12,11 @@ import java.util.concurrent.TimeoutException;
 /**
  * A client with a thread of its own that comes back whenever its broker dies, until told to end.
  */
-final class Survivor {
+final class ReconnectingClient {
     private static final int DEADLINE_SECONDS = 90;
     private static final int PAUSE_MILLIS = 20;
 
-    /** What the client does again and again; each turn is short. */
+    /** The step that the client repeats; each turn is short. */
     @FunctionalInterface
     interface Turn {
         /** Takes a turn; false if there is nothing left to do. */
@@ -30,7 +30,7 @@ final class Survivor {
     private final CountDownLatch told = new CountDownLatch(1);
 
     /** Goes on with a client that is connected and whose session the broker has. */
-    Survivor(RawClient client, Place place, Turn turn) {
+    ReconnectingClient(RawClient client, Place place, Turn turn) {
         this.client = client;
         this.place = place;
         this.turn = turn;

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** All numbers that one subscriber got, by topic, in the order in which they came. One thread. */
-final class Book implements Survivor.Turn {
+final class DeliveryRecord implements ReconnectingClient.Turn {
     private static final Duration PATIENCE = Duration.ofMillis(200);
     private static final Duration QUIET = Duration.ofSeconds(1);
 
@@ -35,7 +35,7 @@ final class Book implements Survivor.Turn {
         int doubled;
     }
 
-    Book(String subscriber) {
+    DeliveryRecord(String subscriber) {
         this.subscriber = subscriber;
     }
 

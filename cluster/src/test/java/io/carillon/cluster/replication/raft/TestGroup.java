@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes with one shard in one thread and on a network that works, unless a test says otherwise. */
-final class Trio {
+final class TestGroup {
     static final ShardId SHARD = new ShardId(0);
     static final Space SPACE = new Space("state");
 
@@ -55,12 +55,12 @@ final class Trio {
 
     private final int voters;
 
-    Trio(int size, RaftSettings settings) {
+    TestGroup(int size, RaftSettings settings) {
         this(size, size, settings);
     }
 
     /** With spare nodes, which have no replica at first. */
-    Trio(int size, int voters, RaftSettings settings) {
+    TestGroup(int size, int voters, RaftSettings settings) {
         this.settings = settings;
         this.voters = voters;
         for (int i = 0; i < size; i++) {

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Who is there: a few that stand for each promise, with some of each version of the protocol and
- * wills of any delay.
+ * The clients of a run: a few that stand for each promise, with some of each version of the
+ * protocol and wills of any delay.
  */
-final class Cast {
+final class ClientProfiles {
     private static final int OLD_PERCENT = 40;
     private static final int WILL_DELAY_SECONDS_MAX = 4;
 
     private final World world;
 
-    Cast(World world) {
+    ClientProfiles(World world) {
         this.world = world;
     }
 

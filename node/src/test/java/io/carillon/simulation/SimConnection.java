@@ -14,7 +14,7 @@ import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /** A client's connection to a node: bytes both ways, each way in order and after a while. */
-final class Conn {
+final class SimConnection {
     final String name;
     final int number;
     final SimNode node;
@@ -35,7 +35,7 @@ final class Conn {
     /** The server has let it in at some time. */
     private boolean wasIn;
 
-    Conn(World world, SimNode node, SimClient client, int number) {
+    SimConnection(World world, SimNode node, SimClient client, int number) {
         MqttVersion version = client.profile.version();
         this.world = world;
         this.node = node;

@@ -7,8 +7,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a client got, and whether that came in order, once, and because it had asked for it. */
-final class Book {
+/**
+ * Records what a client got, and whether that came in order, once, and because it had asked for it.
+ */
+final class DeliveryRecord {
     private final World world;
     private final Ledger ledger;
     private final Profile profile;
@@ -22,7 +24,7 @@ final class Book {
 
     private final Map<String, Integer> newest = new HashMap<>();
 
-    Book(World world, Ledger ledger, Profile profile, Subscriptions subscriptions) {
+    DeliveryRecord(World world, Ledger ledger, Profile profile, Subscriptions subscriptions) {
         this.world = world;
         this.ledger = ledger;
         this.profile = profile;

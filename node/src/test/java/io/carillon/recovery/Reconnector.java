@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** How a client finds its broker again: by trying, one place after the other. */
-public final class Comeback {
+/** Reconnects a client to its broker: by trying, one place after the other. */
+public final class Reconnector {
     private static final int DEADLINE_SECONDS = 90;
     private static final int PAUSE_MILLIS = 20;
 
-    private Comeback() {}
+    private Reconnector() {}
 
     /**
      * Connects a client, trying again where that may help.

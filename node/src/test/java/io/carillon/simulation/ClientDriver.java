@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The clients: they come, go, move, publish, and change their minds. */
-final class Crowd {
+final class ClientDriver {
     private static final int RETAINED_TOPICS = 2;
     private static final int LATECOMERS = 2;
     private static final int AWAY_MILLIS_MAX = 7_000;
@@ -20,7 +20,7 @@ final class Crowd {
     private final World world;
     private final Ledger ledger;
     private final List<SimNode> nodes;
-    private final Cast cast;
+    private final ClientProfiles cast;
     private final List<SimClient> clients = new ArrayList<>();
     private final List<SimClient> lookers = new ArrayList<>();
     private final List<SimClient> publishers = new ArrayList<>();
@@ -31,11 +31,11 @@ final class Crowd {
     private boolean publishing;
     private boolean churning;
 
-    Crowd(World world, Ledger ledger, List<SimNode> nodes) {
+    ClientDriver(World world, Ledger ledger, List<SimNode> nodes) {
         this.world = world;
         this.ledger = ledger;
         this.nodes = nodes;
-        this.cast = new Cast(world);
+        this.cast = new ClientProfiles(world);
         cast.subscribers().forEach(profile -> clients.add(client(profile)));
         for (int i = 0; i < RETAINED_TOPICS; i++) {
             publishers.add(client(cast.publisher("p" + i, true)));

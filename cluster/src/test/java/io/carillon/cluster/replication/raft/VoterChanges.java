@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the shards of a simulated cluster other voters, as people and planners would. */
-final class Reseats {
+final class VoterChanges {
     private static final List<Integer> SIZES = List.of(1, 2, 3, 3, 3, 3, 5);
 
     private final Random random;
@@ -25,7 +25,7 @@ final class Reseats {
     private final List<ShardId> shards;
     private long completed;
 
-    Reseats(Random random, List<NodeUnderTest> nodes, int shards) {
+    VoterChanges(Random random, List<NodeUnderTest> nodes, int shards) {
         this.random = random;
         this.nodes = nodes;
         this.shards = IntStream.range(0, shards).mapToObj(ShardId::new).toList();
