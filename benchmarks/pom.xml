@@ -113,7 +113,7 @@
             <configuration>
               <skip>${tests.all}</skip>
               <target>
-                <echo>Left out: the tests that need more than Java: other MQTT clients and brokers, browsers, networks and disks that fail.</echo>
+                <echo>Left out: the tests that need more than Java: other MQTT clients and brokers, browsers, networks and disks that fail; and the linters.</echo>
                 <echo>.ci/run installs what they need on Debian (as root) and runs all; with it installed, mvn -B -ntp verify -Pall does.</echo>
               </target>
             </configuration>

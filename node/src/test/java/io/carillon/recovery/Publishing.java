@@ -17,6 +17,12 @@ import java.util.function.IntFunction;
 /** Publishes the numbers 0, 1, 2… and keeps book of those that were acknowledged. */
 final class Publishing implements ReconnectingClient.Turn {
     private static final int WINDOW = 16;
+
+    /**
+     * Messages that are due together: they share wake-ups and syncs, which cost a lone one most.
+     */
+    private static final int BURST = 8;
+
     private static final Duration PATIENCE = Duration.ofMillis(200);
     private static final Duration STEP = Duration.ofMillis(10);
 
@@ -122,7 +128,7 @@ final class Publishing implements ReconnectingClient.Turn {
 
     /** Counts the next number as sent before it goes: sending may fail half-way. */
     private synchronized boolean mayTakeNext() {
-        if (finishing || sent * nanosEach > System.nanoTime() - beginNanos) {
+        if (finishing || (sent - sent % BURST) * nanosEach > System.nanoTime() - beginNanos) {
             return false;
         }
         sent++;
