@@ -18,12 +18,15 @@ public final class Logging implements AutoCloseable {
                     "com.hazelcast.instance.impl.HazelcastInstanceFactory",
                     "com.hazelcast.spi.impl.operationexecutor.slowoperationdetector"
                             + ".SlowOperationDetector",
-                    // Whoever is not let in, our doorkeeper says why.
+                    // Our own interceptor says why a node is not let in.
                     "com.hazelcast.internal.server.tcp.TcpServerAcceptor",
                     // A node that stops leaves at once.
                     "com.hazelcast.instance.impl.Node",
                     // A node that is gone: our links and our membership say so, in a line each.
+                    "com.hazelcast.internal.cluster.ClusterService",
+                    "com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager",
                     "com.hazelcast.internal.cluster.impl.MembershipManager",
+                    "com.hazelcast.internal.partition.InternalPartitionService",
                     "com.hazelcast.internal.server.tcp.TcpServerConnectionErrorHandler",
                     "com.hazelcast.spi.impl.operationservice.OperationService",
                     "com.hazelcast.spi.impl.operationservice.impl.InvokeOnPartitions",

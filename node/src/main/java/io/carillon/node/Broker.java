@@ -114,7 +114,6 @@ public final class Broker implements AutoCloseable {
 
         // Connections, as listeners will make them.
         SysPublisher sys = new SysPublisher();
-
         Flapping flapping =
                 new Flapping(
                         core.bans(),

@@ -55,7 +55,6 @@ public final class Shards implements SessionOwner, RetainedSource {
         this.log = log;
         this.shards = new Shard[count];
         this.all = IntStream.range(0, count).boxed().toList();
-
         this.metrics = metrics;
     }
 

@@ -9,6 +9,9 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import com.hazelcast.internal.cluster.ClusterService;
+import com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager;
+import com.hazelcast.internal.partition.InternalPartitionService;
 import io.carillon.config.node.LogConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -113,6 +116,14 @@ final class LogTest {
                         context, new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.INFO))) {
             assertFalse(context.getLogger("com.hazelcast.core").isInfoEnabled());
             assertTrue(context.getLogger("com.hazelcast.core").isWarnEnabled());
+            // A killed neighbour takes a line of ours, and none of these.
+            for (Class<?> part :
+                    List.of(
+                            ClusterService.class,
+                            ClusterHeartbeatManager.class,
+                            InternalPartitionService.class)) {
+                assertFalse(context.getLogger(part).isWarnEnabled(), part.getName());
+            }
             assertFalse(context.getLogger("io.microraft.impl").isWarnEnabled());
         }
         try (Logging _ =
