@@ -158,6 +158,17 @@ final class DistributionIT {
                 Files.readString(Path.of("target/aot.log")));
     }
 
+    /** Java would optimize for what the training did, and be slow under load. */
+    @Test
+    void theCacheHoldsNoMethodProfiles() throws Exception {
+        String options = "-Xmx256m -XX:+UnlockDiagnosticVMOptions -XX:+AOTPrintTrainingInfo";
+        Outcome outcome = launch(LAUNCHER, Map.of("CARILLON_JAVA_OPTS", options), "--version");
+
+        assertTrue(
+                outcome.output.contains("TrainingData Dictionary\ncarillon "),
+                () -> String.join("\n", outcome.output.lines().limit(5).toList()));
+    }
+
     @Test
     void optionsThatDoNotFitTheCacheAreNoError() throws Exception {
         Outcome outcome =
