@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * The run that {@code bin/carillon --make-aot} lets Java learn from: a node in an empty folder on
- * free ports of this host serves a client and a few requests, and ends. Java keeps what it loaded
- * and compiled in a file, with which later starts take about half as long. Told {@code cluster}, it
+ * free ports of this host serves a client and a few requests, and ends. Java keeps the classes it
+ * loaded in a file, with which later starts take about half as long. Told {@code cluster}, it
  * learns from a cluster of two: what that needs would only weigh on a node on its own.
  */
 final class AotTraining {
