@@ -86,19 +86,22 @@ public sealed interface ShardRecord {
     record InboundCompleted(long session, int packetId) implements ShardRecord {}
 
     /**
-     * @param totals the shard's retained messages after this change
-     * @param origins what publishers call the message
+     * A turn's changes of the shard's retained messages, each topic once.
+     *
+     * @param totals the shard's retained messages after them
+     * @param origins what publishers call the messages
      */
-    record RetainedSet(
-            Topic topic, RetainedRow row, long replacedExpiry, Totals totals, Heard origins)
+    record RetainedChanged(List<RetainedChange> changes, Totals totals, Heard origins)
             implements ShardRecord {}
 
     /**
-     * @param totals the shard's retained messages after this change
-     * @param origins what publishers call the message that cleared it
+     * @param row the topic's retained message from now on, or null if it has none
+     * @param replacedExpiry that of the message that is stored, or {@link Message#NEVER}
      */
-    record RetainedCleared(Topic topic, long replacedExpiry, Totals totals, Heard origins)
-            implements ShardRecord {}
+    record RetainedChange(Topic topic, @Nullable RetainedRow row, long replacedExpiry) {}
+
+    /** What several parts of the shard have gathered in one turn. */
+    record Combined(List<ShardRecord> records) implements ShardRecord {}
 
     /**
      * The numbers that were heard of publishers.

@@ -6,8 +6,8 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.RetainedRow;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.Heard;
-import io.carillon.record.ShardRecord.RetainedCleared;
-import io.carillon.record.ShardRecord.RetainedSet;
+import io.carillon.record.ShardRecord.RetainedChange;
+import io.carillon.record.ShardRecord.RetainedChanged;
 import io.carillon.record.ShardRecord.Totals;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
@@ -38,6 +38,10 @@ public final class RetainedMessages {
     public static final Space TOTALS = new Space("retained-totals");
 
     private static final byte[] NOTHING = {};
+
+    /** In place of the size of a message that expires: its row has to be read. */
+    private static final int EXPIRING = 0;
+
     private static final int SEEKS_MAX = 20_000;
     private static final int CHANGED_MAX = 1_024;
     private static final long CHANGED_BYTES_MAX = 1 << 20;
@@ -45,24 +49,67 @@ public final class RetainedMessages {
     private final int shard;
     private final StoreView store;
     private final Runnable flush;
+    private final RetainedSizes sizes;
     private Totals totals;
 
-    /** What was changed since all was last made readable: null for a topic that was cleared. */
-    private final Map<Topic, @Nullable RetainedRow> changed = new HashMap<>();
+    /** What was changed since all was last made readable. */
+    private final Map<Topic, Recent> changed = new HashMap<>();
 
     private long changedBytes;
+
+    /** Those of them that no record has yet. */
+    private final List<Recent> untaken = new ArrayList<>();
+
+    private static final class Recent {
+        final Topic topic;
+
+        /** Null if the topic was cleared. */
+        @Nullable RetainedRow row;
+
+        /** The expiry that the records so far have scheduled for the topic. */
+        long recordedExpiry;
+
+        boolean isTaken = true;
+
+        Recent(Topic topic, long recordedExpiry) {
+            this.topic = topic;
+            this.recordedExpiry = recordedExpiry;
+        }
+    }
+
+    /** Of a stored message, what replacing it needs. */
+    private record Replaced(int bytes, long expiry) {
+        static @Nullable Replaced of(@Nullable RetainedRow row) {
+            return row == null
+                    ? null
+                    : new Replaced(row.message().bytes(), row.message().expiresAtMillis());
+        }
+    }
 
     /**
      * The retained messages of a shard.
      *
-     * @param flush makes what was appended in this turn readable
+     * @param flush has all changes taken and written
+     * @param memoryBytesMax for the sizes of messages
      */
-    public RetainedMessages(int shard, StoreView store, Runnable flush) {
+    public RetainedMessages(int shard, StoreView store, Runnable flush, long memoryBytesMax) {
         this.shard = shard;
         this.store = store;
         this.flush = flush;
+        this.sizes = new RetainedSizes(memoryBytesMax);
+        this.totals = storedTotals();
+    }
+
+    private Totals storedTotals() {
         byte[] stored = store.get(TOTALS, RetainedKeys.shard(shard));
-        this.totals = stored == null ? Totals.NONE : Rows.decodeTotals(stored);
+        return stored == null ? Totals.NONE : Rows.decodeTotals(stored);
+    }
+
+    /** A record was not stored: only what the store has counts. */
+    public void reload() {
+        makeReadable();
+        sizes.clear();
+        totals = storedTotals();
     }
 
     public Totals totals() {
@@ -70,36 +117,77 @@ public final class RetainedMessages {
     }
 
     /**
-     * The record that sets a topic's retained message, of any QoS, in place of the old one
-     * [MQTT-3.3.1-5] [MQTT3-3.3.1-5] [MQTT3-3.3.1-7].
-     *
-     * @param origins what its publisher calls it
+     * Sets a topic's retained message, of any QoS, in place of the old one [MQTT-3.3.1-5]
+     * [MQTT3-3.3.1-5] [MQTT3-3.3.1-7].
      */
-    public RetainedSet set(RetainedRow row, Heard origins) {
-        Topic topic = row.message().topic();
-        RetainedRow replaced = get(topic);
-        totals =
-                new Totals(
-                        totals.messages() + (replaced == null ? 1 : 0),
-                        totals.bytes() + row.message().bytes() - bytes(replaced));
-        change(topic, row);
-        return new RetainedSet(topic, row, expiry(replaced), totals, origins);
+    public void set(RetainedRow row) {
+        change(row.message().topic(), row);
     }
 
     /**
-     * The record that clears a topic [MQTT-3.3.1-6] [MQTT3-3.3.1-10], or null if it has no retained
-     * message.
+     * Clears a topic [MQTT-3.3.1-6] [MQTT3-3.3.1-10].
      *
-     * @param origins what its publisher calls the message that clears it
+     * @return false if it has no retained message
      */
-    public @Nullable RetainedCleared clear(Topic topic, Heard origins) {
-        RetainedRow removed = get(topic);
-        if (removed == null) {
-            return null;
+    public boolean clear(Topic topic) {
+        return change(topic, null);
+    }
+
+    private boolean change(Topic topic, @Nullable RetainedRow row) {
+        if (changed.size() >= CHANGED_MAX || changedBytes >= CHANGED_BYTES_MAX) {
+            makeReadable();
         }
-        totals = new Totals(totals.messages() - 1, totals.bytes() - bytes(removed));
-        change(topic, null);
-        return new RetainedCleared(topic, expiry(removed), totals, origins);
+        long hash = RetainedSizes.hash(topic);
+        Recent recent = changed.get(topic);
+        Replaced replaced = recent == null ? replaced(topic, hash) : Replaced.of(recent.row);
+        if (replaced == null && row == null) {
+            return false;
+        }
+        if (recent == null) {
+            recent = new Recent(topic, replaced == null ? Message.NEVER : replaced.expiry());
+            changed.put(topic, recent);
+        }
+        totals =
+                new Totals(
+                        totals.messages() + (row == null ? 0 : 1) - (replaced == null ? 0 : 1),
+                        totals.bytes() + bytes(row) - (replaced == null ? 0 : replaced.bytes()));
+        if (row == null) {
+            sizes.remove(hash);
+        } else {
+            sizes.put(hash, expiry(row) == Message.NEVER ? row.message().bytes() : EXPIRING);
+        }
+        recent.row = row;
+        changedBytes += bytes(row);
+        if (recent.isTaken) {
+            recent.isTaken = false;
+            untaken.add(recent);
+        }
+        return true;
+    }
+
+    private @Nullable Replaced replaced(Topic topic, long hash) {
+        int size = sizes.get(hash);
+        if (size > EXPIRING) {
+            return new Replaced(size, Message.NEVER);
+        }
+        boolean knowsAll = sizes.count() == totals.messages();
+        return size == RetainedSizes.UNKNOWN && knowsAll ? null : Replaced.of(stored(topic));
+    }
+
+    /**
+     * The record of all changes since the last one.
+     *
+     * @param origins what publishers call the messages
+     */
+    public RetainedChanged take(Heard origins) {
+        List<RetainedChange> changes = new ArrayList<>(untaken.size());
+        for (Recent each : untaken) {
+            changes.add(new RetainedChange(each.topic, each.row, each.recordedExpiry));
+            each.recordedExpiry = expiry(each.row);
+            each.isTaken = true;
+        }
+        untaken.clear();
+        return new RetainedChanged(changes, totals, origins);
     }
 
     /**
@@ -126,14 +214,6 @@ public final class RetainedMessages {
         return topics;
     }
 
-    private void change(Topic topic, @Nullable RetainedRow row) {
-        if (changed.size() >= CHANGED_MAX || changedBytes >= CHANGED_BYTES_MAX) {
-            makeReadable();
-        }
-        changed.put(topic, row);
-        changedBytes += bytes(row);
-    }
-
     private void makeReadable() {
         flush.run();
         changed.clear();
@@ -142,9 +222,11 @@ public final class RetainedMessages {
 
     /** The retained message of a topic, expired or not, or null. */
     public @Nullable RetainedRow get(Topic topic) {
-        if (changed.containsKey(topic)) {
-            return changed.get(topic);
-        }
+        Recent recent = changed.get(topic);
+        return recent == null ? stored(topic) : recent.row;
+    }
+
+    private @Nullable RetainedRow stored(Topic topic) {
         byte[] value = store.get(SPACE, RetainedKeys.of(shard, topic));
         return value == null ? null : Rows.decodeRetained(value);
     }
@@ -164,6 +246,7 @@ public final class RetainedMessages {
      */
     public Page read(
             TopicFilter filter, @Nullable Topic after, int rowsMax, long bytesMax, long nowMillis) {
+
         if (!filter.hasWildcard()) {
             RetainedRow row = get(Topic.of(filter.pattern()));
             return new Page(
@@ -171,6 +254,9 @@ public final class RetainedMessages {
                     null);
         }
         makeReadable();
+        if (totals.messages() == 0) {
+            return new Page(List.of(), null);
+        }
         RetainedWalk walk = new RetainedWalk(shard, filter);
         List<RetainedRow> rows = new ArrayList<>();
         long bytes = 0;
@@ -203,27 +289,27 @@ public final class RetainedMessages {
         return new Page(rows, null);
     }
 
-    /** Writes a change; for the shard's records. */
-    public static void apply(int shard, RetainedSet set, Batch batch) {
-        batch.put(SPACE, RetainedKeys.of(shard, set.topic()), Rows.encode(set.row()));
-        unschedule(shard, set.topic(), set.replacedExpiry(), batch);
-        long expiry = set.row().message().expiresAtMillis();
-        if (expiry != Message.NEVER) {
-            batch.put(EXPIRIES, RetainedKeys.expiry(shard, expiry, set.topic()), NOTHING);
+    /** Writes changes; for the shard's records. */
+    public static void apply(int shard, RetainedChanged changed, Batch batch) {
+        for (RetainedChange change : changed.changes()) {
+            apply(shard, change, batch);
         }
-        batch.put(TOTALS, RetainedKeys.shard(shard), Rows.encode(set.totals()));
+        batch.put(TOTALS, RetainedKeys.shard(shard), Rows.encode(changed.totals()));
     }
 
-    /** Writes a change; for the shard's records. */
-    public static void apply(int shard, RetainedCleared cleared, Batch batch) {
-        batch.delete(SPACE, RetainedKeys.of(shard, cleared.topic()));
-        unschedule(shard, cleared.topic(), cleared.replacedExpiry(), batch);
-        batch.put(TOTALS, RetainedKeys.shard(shard), Rows.encode(cleared.totals()));
-    }
-
-    private static void unschedule(int shard, Topic topic, long expiry, Batch batch) {
-        if (expiry != Message.NEVER) {
-            batch.delete(EXPIRIES, RetainedKeys.expiry(shard, expiry, topic));
+    private static void apply(int shard, RetainedChange change, Batch batch) {
+        Topic topic = change.topic();
+        RetainedRow row = change.row();
+        if (row == null) {
+            batch.delete(SPACE, RetainedKeys.of(shard, topic));
+        } else {
+            batch.put(SPACE, RetainedKeys.of(shard, topic), Rows.encode(row));
+        }
+        if (change.replacedExpiry() != Message.NEVER) {
+            batch.delete(EXPIRIES, RetainedKeys.expiry(shard, change.replacedExpiry(), topic));
+        }
+        if (expiry(row) != Message.NEVER) {
+            batch.put(EXPIRIES, RetainedKeys.expiry(shard, expiry(row), topic), NOTHING);
         }
     }
 

@@ -72,7 +72,7 @@ record ShardSite(
                 journal,
                 store,
                 new StoredQueues(number, store, journal, settings.memoryBytesMax()),
-                new RetainedMessages(number, store, journal::flush),
+                new RetainedMessages(number, store, journal::flush, settings.memoryBytesMax()),
                 trie,
                 routeAnnouncer,
                 publisher,

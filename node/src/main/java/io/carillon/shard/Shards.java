@@ -31,6 +31,7 @@ import io.carillon.shard.state.SessionQuota;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -46,15 +47,22 @@ import org.jspecify.annotations.Nullable;
 public final class Shards implements SessionOwner, RetainedSource {
     private final ReplicatedLog<ShardRecord> log;
     private final Shard[] shards;
+
+    /** Those of one loop stand together: a search goes through them without a wake-up. */
     private final List<Integer> all;
+
     private final ShardMetrics metrics;
     private final DiskSpace diskSpace = new DiskSpace();
     private volatile @Nullable Watcher watcher;
 
-    private Shards(ReplicatedLog<ShardRecord> log, int count, ShardMetrics metrics) {
+    private Shards(ReplicatedLog<ShardRecord> log, int count, int loops, ShardMetrics metrics) {
         this.log = log;
         this.shards = new Shard[count];
-        this.all = IntStream.range(0, count).boxed().toList();
+        this.all =
+                IntStream.range(0, count)
+                        .boxed()
+                        .sorted(Comparator.comparing(number -> number % loops))
+                        .toList();
         this.metrics = metrics;
     }
 
@@ -86,7 +94,7 @@ public final class Shards implements SessionOwner, RetainedSource {
             TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
-        Shards shards = new Shards(log, count, metrics);
+        Shards shards = new Shards(log, count, loops.size(), metrics);
         SessionQuota sessionQuota = new SessionQuota(settings.sessions(), metrics.sessionBytes);
         RetainedSource everywhere =
                 new AuthorizedRetained(retained == null ? shards : retained, rights);
@@ -266,14 +274,19 @@ public final class Shards implements SessionOwner, RetainedSource {
     /** {@inheritDoc} The sink is called on a shard's loop. */
     @Override
     public void read(RetainedQuery query, Consumer<RetainedPage> sink) {
-        // Where nobody else can have it, other shards may have theirs.
         readLed(
                 query,
-                page ->
-                        sink.accept(
-                                page == null
-                                        ? new RetainedPage(List.of(), query.next(null))
-                                        : page));
+                found -> {
+                    // Where nobody else can have it, other shards may have theirs.
+                    RetainedPage page =
+                            found == null ? new RetainedPage(List.of(), query.next(null)) : found;
+                    RetainedQuery next = page.next();
+                    if (page.rows().isEmpty() && next != null && next.after() == null) {
+                        read(next, sink); // the reader need not hear of each empty shard
+                    } else {
+                        sink.accept(page);
+                    }
+                });
     }
 
     /**

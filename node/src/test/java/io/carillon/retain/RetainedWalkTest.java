@@ -10,8 +10,6 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.RetainedRow;
 import io.carillon.record.ShardRecord.Heard;
-import io.carillon.record.ShardRecord.RetainedSet;
-import io.carillon.record.ShardRecord.Totals;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.memory.MemoryStore;
@@ -41,7 +39,7 @@ class RetainedWalkTest {
                             RetainedMessages.SPACE,
                             RetainedMessages.EXPIRIES,
                             RetainedMessages.TOTALS));
-    private final RetainedMessages retained = new RetainedMessages(1, store, () -> {});
+    private final RetainedMessages retained = new RetainedMessages(1, store, () -> {}, 1 << 20);
 
     static LongStream seeds() {
         return LongStream.concat(
@@ -116,16 +114,14 @@ class RetainedWalkTest {
     }
 
     private void setElsewhere(String topic) {
-        set(2, new RetainedMessages(2, store, () -> {}), topic);
+        set(2, new RetainedMessages(2, store, () -> {}, 1 << 20), topic);
     }
 
     private void set(int shard, RetainedMessages messages, String topic) {
         Message message = Message.of(Topic.of(topic), new byte[] {1});
+        messages.set(new RetainedRow(message, QoS.AT_LEAST_ONCE));
         try (Batch batch = store.newBatch()) {
-            RetainedMessages.apply(
-                    shard,
-                    messages.set(new RetainedRow(message, QoS.AT_LEAST_ONCE), Heard.NOTHING),
-                    batch);
+            RetainedMessages.apply(shard, messages.take(Heard.NOTHING), batch);
             store.write(batch);
         }
     }
@@ -192,10 +188,8 @@ class RetainedWalkTest {
     private void put(String topic, Batch batch) {
         Message message = Message.of(Topic.of(topic), new byte[] {1});
         RetainedRow row = new RetainedRow(message, QoS.AT_LEAST_ONCE);
-        RetainedMessages.apply(
-                1,
-                new RetainedSet(Topic.of(topic), row, Message.NEVER, Totals.NONE, Heard.NOTHING),
-                batch);
+        retained.set(row);
+        RetainedMessages.apply(1, retained.take(Heard.NOTHING), batch);
     }
 
     /** A look-up that matches nothing still comes back now and then: no loop is held for long. */

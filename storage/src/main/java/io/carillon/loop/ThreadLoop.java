@@ -24,7 +24,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.loop");
 
     /** Tasks in one turn; then what the turn collected is written. */
-    private static final int TURN_TASKS_MAX = 256;
+    private static final int TURN_TASKS_MAX = 1_024;
 
     /** How long {@link #close()} lets queued tasks run. */
     private static final long CLOSE_MILLIS_MAX = 10_000;

@@ -4,8 +4,9 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.RetainedRow;
+import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.Heard;
-import io.carillon.record.ShardRecord.RetainedCleared;
+import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.ShardRecord.Totals;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.shard.api.Publication;
@@ -15,6 +16,10 @@ import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.state.ShardContext;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sets, clears, expires and reads the retained messages of a shard. */
@@ -26,8 +31,16 @@ public final class RetainedStore {
     private final ShardContext shard;
     private final DeduplicationTable deduplication;
 
+    private final Supplier<ShardRecord> turnRecord = this::take;
+
+    /** The newest numbers of this turn's publishers, by their sources. */
+    private final Map<Long, Received> origins = new LinkedHashMap<>();
+
     /** What the node's metrics have of this shard. */
     private Totals counted = Totals.NONE;
+
+    /** Memory may have changes that the log did not take. */
+    private boolean isAhead;
 
     public RetainedStore(ShardContext shard, DeduplicationTable deduplication) {
         this.shard = shard;
@@ -53,6 +66,11 @@ public final class RetainedStore {
             done(receipt, shard.journal().failure());
             return;
         }
+        if (isAhead) {
+            isAhead = false;
+            shard.ownRetained().reload();
+            count(shard.ownRetained().totals());
+        }
         ReasonCode outcome = ReasonCode.SUCCESS;
         if (deduplication.isLate(publication)) {
             shard.metrics().duplicates.increment();
@@ -66,16 +84,10 @@ public final class RetainedStore {
             shard.metrics().refused.increment();
             outcome = ReasonCode.QUOTA_EXCEEDED;
         } else {
-            shard.journal()
-                    .append(
-                            shard.ownRetained()
-                                    .set(
-                                            new RetainedRow(
-                                                    message,
-                                                    publication.qos(),
-                                                    publication.author()),
-                                            deduplication.retained(publication)));
-            count(shard.ownRetained().totals());
+            Heard heard = deduplication.retained(publication);
+            shard.ownRetained()
+                    .set(new RetainedRow(message, publication.qos(), publication.author()));
+            gather(heard);
         }
         ReasonCode answer = outcome;
         shard.journal()
@@ -83,6 +95,7 @@ public final class RetainedStore {
                         () -> done(receipt, answer),
                         () -> {
                             deduplication.forget();
+                            isAhead = true;
                             done(receipt, shard.journal().failure());
                         });
     }
@@ -114,13 +127,26 @@ public final class RetainedStore {
     }
 
     private void clear(Topic topic, Heard heard) {
-        RetainedCleared cleared = shard.ownRetained().clear(topic, heard);
-        if (cleared != null) {
-            shard.journal().append(cleared);
-            count(shard.ownRetained().totals());
-        } else {
-            heard.received().forEach(shard.queues()::add);
+        if (shard.ownRetained().clear(topic) || !heard.received().isEmpty()) {
+            gather(heard);
         }
+    }
+
+    /**
+     * The changes of a turn are one record: its totals and publishers' numbers are written once.
+     */
+    private void gather(Heard heard) {
+        for (Received each : heard.received()) {
+            origins.put(each.session(), each);
+        }
+        shard.journal().gather(turnRecord);
+        count(shard.ownRetained().totals());
+    }
+
+    private ShardRecord take() {
+        Heard heard = new Heard(List.copyOf(origins.values()), shard.now());
+        origins.clear();
+        return shard.ownRetained().take(heard);
     }
 
     private void count(Totals now) {

@@ -10,6 +10,7 @@ import io.carillon.record.ShardRecord;
 import io.carillon.timing.Durations;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +29,13 @@ public final class Journal {
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
     private final Loop loop;
     private final InstantSource clock;
-    private Supplier<ShardRecord> gathered =
-            () -> {
-                throw new IllegalStateException("nothing gathers");
-            };
+
+    /** The parts that have something for the turn's record. */
+    private final List<Supplier<ShardRecord>> gathering = new ArrayList<>(2);
+
     private final boolean clustered;
     private final Durations commits;
-    private boolean gathering;
+
     private final long firstAttachment;
 
     /** Null once nothing is taken any more. Read by any thread. */
@@ -77,11 +78,6 @@ public final class Journal {
         this.firstAttachment = firstAttachment(epoch);
     }
 
-    /** From where the record comes that a turn gathers. */
-    void gathers(Supplier<ShardRecord> source) {
-        gathered = source;
-    }
-
     long now() {
         return clock.millis();
     }
@@ -89,11 +85,15 @@ public final class Journal {
     /**
      * Something is gathered for a record that is appended when the turn ends, or before the next
      * other record: in the order in which all would have been appended at once.
+     *
+     * @param part asked once for what it has by then; the same object at each call
      */
-    void gather() {
-        if (!gathering) {
-            gathering = true;
+    public void gather(Supplier<ShardRecord> part) {
+        if (gathering.isEmpty()) {
             loop.atTurnEnd(this::sealAtTurnEnd);
+        }
+        if (!gathering.contains(part)) {
+            gathering.add(part);
         }
     }
 
@@ -111,12 +111,16 @@ public final class Journal {
      *
      * @throws ShardStopped if the log doesn't take it; who waits for it is told
      */
-    void seal() {
-        if (!gathering) {
+    public void seal() {
+        if (gathering.isEmpty()) {
             return;
         }
-        ShardRecord record = gathered.get(); // what it waits for is this record
-        gathering = false;
+        // What the parts wait for meanwhile is this record.
+        ShardRecord record =
+                gathering.size() == 1
+                        ? gathering.getFirst().get()
+                        : new ShardRecord.Combined(gathering.stream().map(Supplier::get).toList());
+        gathering.clear();
         try {
             appendNow(record);
         } catch (ShardStopped e) {
@@ -282,7 +286,7 @@ public final class Journal {
 
     /** The number of the last record, also of one that is not appended yet. */
     public long newest() {
-        return gathering ? appended + 1 : appended;
+        return gathering.isEmpty() ? appended : appended + 1;
     }
 
     /** Makes what was appended readable. */

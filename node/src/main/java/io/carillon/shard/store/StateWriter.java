@@ -6,6 +6,7 @@ import io.carillon.record.DeduplicationRow;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.Advance;
+import io.carillon.record.ShardRecord.Combined;
 import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.InboundCompleted;
 import io.carillon.record.ShardRecord.InboundReceived;
@@ -13,8 +14,7 @@ import io.carillon.record.ShardRecord.OriginForgotten;
 import io.carillon.record.ShardRecord.QueuesChanged;
 import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.ShardRecord.References;
-import io.carillon.record.ShardRecord.RetainedCleared;
-import io.carillon.record.ShardRecord.RetainedSet;
+import io.carillon.record.ShardRecord.RetainedChanged;
 import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.record.ShardRecord.SubscriptionRemoved;
@@ -50,14 +50,11 @@ public final class StateWriter {
                             Keys.packetId(completed.session(), completed.packetId()));
             case OriginForgotten old ->
                     batch.delete(Spaces.ORIGINS, Keys.origin(shard, old.session(), old.via()));
-            case RetainedSet set -> {
-                RetainedMessages.apply(shard, set, batch);
-                apply(set.origins(), batch);
+            case RetainedChanged changed -> {
+                RetainedMessages.apply(shard, changed, batch);
+                apply(changed.origins(), batch);
             }
-            case RetainedCleared cleared -> {
-                RetainedMessages.apply(shard, cleared, batch);
-                apply(cleared.origins(), batch);
-            }
+            case Combined combined -> combined.records().forEach(each -> apply(each, batch));
         }
     }
 

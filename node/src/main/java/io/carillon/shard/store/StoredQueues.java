@@ -6,6 +6,7 @@ import io.carillon.record.ChunkHead;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.QueueState;
 import io.carillon.record.Queued;
+import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.Advance;
 import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.QueuesChanged;
@@ -39,6 +40,7 @@ public final class StoredQueues implements QueueStore {
     private final Map<Long, SessionQueue> sessions = new HashMap<>();
 
     // What this turn changes.
+    private final Supplier<ShardRecord> turnRecord = this::take;
     private final List<SessionQueue> changed = new ArrayList<>();
     private final Map<PublishSource, Received> origins = new LinkedHashMap<>();
     private long bytes;
@@ -65,7 +67,6 @@ public final class StoredQueues implements QueueStore {
         this.store = store;
         this.journal = journal;
         this.blocks = new Blocks(shard, store, memoryBytesMax);
-        journal.gathers(this::take);
     }
 
     /**
@@ -117,7 +118,7 @@ public final class StoredQueues implements QueueStore {
 
     /** A message was taken that had that number. */
     public void add(Received received) {
-        journal.gather();
+        journal.gather(turnRecord);
         origins.put(new PublishSource(received.session(), received.via()), received);
     }
 
@@ -278,7 +279,7 @@ public final class StoredQueues implements QueueStore {
         if (!queue.changed) {
             queue.changed = true;
             changed.add(queue);
-            journal.gather();
+            journal.gather(turnRecord);
         }
     }
 
