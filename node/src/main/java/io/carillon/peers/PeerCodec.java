@@ -11,6 +11,7 @@ import io.carillon.peers.PeerMessage.AllStored;
 import io.carillon.peers.PeerMessage.AskRetained;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
+import io.carillon.peers.PeerMessage.Publishings;
 import io.carillon.peers.PeerMessage.RetainedRows;
 import io.carillon.peers.PeerMessage.Stored;
 import io.carillon.record.Author;
@@ -30,6 +31,7 @@ public final class PeerCodec {
     private static final int ASK_RETAINED = 12;
     private static final int RETAINED_ROWS = 13;
     private static final int ALL_STORED = 14;
+    static final int PUBLISHINGS = 15;
 
     private static final int SMALL_BYTES = 64;
 
@@ -43,6 +45,11 @@ public final class PeerCodec {
         switch (message) {
             case SessionMessage session -> SessionFields.put(out, session);
             case Publishing publishing -> PublishingFields.put(out.putByte(PUBLISHING), publishing);
+            case Publishings(var all) -> {
+                PublishingBatch batch = new PublishingBatch();
+                all.forEach(batch::add);
+                return batch.toBytes();
+            }
             case Stored(long receipt, var outcome, var elsewhere) ->
                     put(out.putByte(STORED).putNumber(receipt).putByte(outcome.value()), elsewhere);
             case AllStored(var receipts) -> putAscending(out.putByte(ALL_STORED), receipts);
@@ -74,6 +81,7 @@ public final class PeerCodec {
     private static PeerMessage get(int kind, FieldReader in) throws UnreadableMessage {
         return switch (kind) {
             case PUBLISHING -> PublishingFields.get(in);
+            case PUBLISHINGS -> PublishingBatch.get(in);
             case STORED ->
                     new Stored(
                             in.getNumber(),

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface PeerMessage
         permits SessionMessage,
                 PeerMessage.Publishing,
+                PeerMessage.Publishings,
                 PeerMessage.Stored,
                 PeerMessage.AllStored,
                 PeerMessage.AskRetained,
@@ -32,6 +33,9 @@ public sealed interface PeerMessage
             parts = List.copyOf(parts);
         }
     }
+
+    /** Publications that one turn of the sender has for a node, in their order. */
+    record Publishings(List<Publishing> all) implements PeerMessage {}
 
     /**
      * The task of one shard for a publication, or of the node for its transient subscribers.

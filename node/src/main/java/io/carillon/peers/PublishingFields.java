@@ -3,7 +3,9 @@ package io.carillon.peers;
 import io.carillon.bytes.FieldReader;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.cluster.ShardId;
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.record.MessageFields;
@@ -11,8 +13,8 @@ import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage.Purpose;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Publications between nodes. */
@@ -20,6 +22,7 @@ final class PublishingFields {
     private static final int RETAIN = 4;
     private static final int ORIGIN = 16;
     private static final int PRINCIPAL = 32;
+    private static final int SAME_PUBLISHER = 64;
 
     private static final int MATCHING = 1;
     private static final int MEMBER = 2;
@@ -29,16 +32,30 @@ final class PublishingFields {
     private PublishingFields() {}
 
     static void put(FieldWriter out, Publishing publishing) {
+        put(out, publishing, null);
+    }
+
+    /**
+     * Writes a publication without what it shares with the one before it.
+     *
+     * @param before of the same sender, or null
+     */
+    static void put(FieldWriter out, Publishing publishing, @Nullable Publishing before) {
         Publication publication = publishing.publication();
         PublishSequence sequence = publication.sequence();
         Principal principal = publication.principal();
-        out.putNumber(publishing.receipt())
+        boolean samePublisher =
+                before != null && isSamePublisher(publication, before.publication());
+        out.putNumber(publishing.receipt() - (before == null ? 0 : before.receipt()))
                 .putByte(
                         publication.qos().level()
                                 | (publication.retain() ? RETAIN : 0)
                                 | (sequence == null ? 0 : ORIGIN)
-                                | (principal == null ? 0 : PRINCIPAL))
-                .putOptionalText(publication.publisherId());
+                                | (principal == null ? 0 : PRINCIPAL)
+                                | (samePublisher ? SAME_PUBLISHER : 0));
+        if (!samePublisher) {
+            out.putOptionalText(publication.publisherId());
+        }
         if (principal != null) {
             principal.putTo(out);
         }
@@ -47,61 +64,81 @@ final class PublishingFields {
                     .putNumber(sequence.number())
                     .putFlag(sequence.repeat());
         }
-        if (needsAttachment(sequence, publication.retain())) {
+        if (!samePublisher && needsAttachment(sequence, publication.retain())) {
             out.putNumber(publication.attachment());
         }
-        out.putNumber(publishing.parts().size());
-        if (!publishing.parts().isEmpty()) {
-            out.putNumber(publishing.sender());
-            publishing.parts().forEach(part -> put(out, part));
+        List<Part> parts = publishing.parts();
+        out.putNumber(parts.size());
+        if (!parts.isEmpty()) {
+            out.putNumber(publishing.sender() - (before == null ? 0 : sentSender(before)));
+            for (int i = 0; i < parts.size(); i++) {
+                put(out, parts.get(i));
+            }
         }
-        MessageFields.put(out, publication.message(), null);
+        MessageFields.put(out, publication.message(), topic(before));
     }
 
     static Publishing get(FieldReader in) {
-        long receipt = in.getNumber();
+        return get(in, null);
+    }
+
+    static Publishing get(FieldReader in, @Nullable Publishing before) {
+        long receipt = in.getNumber() + (before == null ? 0 : before.receipt());
         int flags = in.getByte();
-        String publisherId = in.getOptionalText();
+        Publication same =
+                before != null && (flags & SAME_PUBLISHER) != 0 ? before.publication() : null;
+        String publisherId = same == null ? in.getOptionalText() : same.publisherId();
         Principal principal = (flags & PRINCIPAL) == 0 ? null : Principal.from(in);
         PublishSequence sequence =
                 (flags & ORIGIN) == 0
                         ? null
                         : new PublishSequence(in.getNumber(), in.getNumber(), in.getFlag());
-        boolean attached = needsAttachment(sequence, (flags & RETAIN) != 0);
-        long attachment = attached ? in.getNumber() : 0;
-        int partCount = in.getCount();
-        long sender = partCount == 0 ? 0 : in.getNumber();
-        List<Part> parts = new ArrayList<>(partCount);
-        for (int i = 0; i < partCount; i++) {
-            parts.add(getPart(in));
+        boolean retain = (flags & RETAIN) != 0;
+        long attachment =
+                same != null
+                        ? same.attachment()
+                        : needsAttachment(sequence, retain) ? in.getNumber() : 0;
+        Part[] parts = new Part[in.getCount()];
+        long sender =
+                parts.length == 0 ? 0 : in.getNumber() + (before == null ? 0 : sentSender(before));
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = getPart(in);
         }
-        return new Publishing(
-                receipt,
-                sender,
-                publication(in, flags, publisherId, attachment, sequence, principal),
-                parts);
+        Message message = MessageFields.get(in, topic(before));
+        Publication publication =
+                new Publication(
+                        message,
+                        QoS.of(flags & 3),
+                        retain,
+                        publisherId,
+                        attachment,
+                        sequence,
+                        principal);
+        return new Publishing(receipt, sender, publication, List.of(parts));
+    }
+
+    private static boolean isSamePublisher(Publication one, Publication other) {
+        return Objects.equals(one.publisherId(), other.publisherId())
+                && sentAttachment(one) == sentAttachment(other);
+    }
+
+    private static long sentAttachment(Publication publication) {
+        return needsAttachment(publication.sequence(), publication.retain())
+                ? publication.attachment()
+                : 0;
+    }
+
+    private static long sentSender(Publishing publishing) {
+        return publishing.parts().isEmpty() ? 0 : publishing.sender();
+    }
+
+    private static @Nullable Topic topic(@Nullable Publishing publishing) {
+        return publishing == null ? null : publishing.publication().message().topic();
     }
 
     /** What has no number, or no other one than that of its way, goes by the connection. */
     private static boolean needsAttachment(@Nullable PublishSequence sequence, boolean retain) {
         return retain || sequence == null;
-    }
-
-    private static Publication publication(
-            FieldReader in,
-            int flags,
-            @Nullable String publisherId,
-            long attachment,
-            @Nullable PublishSequence sequence,
-            @Nullable Principal principal) {
-        return new Publication(
-                MessageFields.get(in, null),
-                QoS.of(flags & 3),
-                (flags & RETAIN) != 0,
-                publisherId,
-                attachment,
-                sequence,
-                principal);
     }
 
     private static void put(FieldWriter out, Part part) {

@@ -3,6 +3,7 @@ package io.carillon.peers;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
@@ -33,6 +34,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage.Purpose.Matching;
 import io.carillon.shard.api.ShardMessage.Purpose.Member;
 import io.carillon.shard.api.ShardMessage.Purpose.Retaining;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -140,6 +142,30 @@ final class PeerCodecTest {
                                         2,
                                         1,
                                         true))),
+                new PeerMessage.Publishings(
+                        List.of(
+                                new PeerMessage.Publishing(
+                                        8,
+                                        -3,
+                                        numbered,
+                                        List.of(
+                                                new PeerMessage.Part(
+                                                        0, new Matching(), 7, 5, true))),
+                                new PeerMessage.Publishing(
+                                        9,
+                                        -3,
+                                        numbered,
+                                        List.of(
+                                                new PeerMessage.Part(
+                                                        1, new Retaining(), 8, 5, false))),
+                                new PeerMessage.Publishing(0, 0, plain, List.of()),
+                                new PeerMessage.Publishing(
+                                        0,
+                                        -3,
+                                        plain,
+                                        List.of(
+                                                new PeerMessage.Part(
+                                                        2, new Matching(), 0, 0, false))))),
                 new PeerMessage.Stored(
                         8, ReasonCode.SUCCESS, List.of(3, PeerMessage.Part.TRANSIENTS)),
                 new PeerMessage.AllStored(List.of(70_000L, 70_001L, 69_000L)),
@@ -154,6 +180,26 @@ final class PeerCodecTest {
         PeerMessage read = PeerCodec.decode(bytes);
         assertEquals(message, read);
         assertArrayEquals(bytes, PeerCodec.encode(read));
+    }
+
+    @Test
+    void aBatchNamesATopicAndAPublisherOnceForMessagesInARow() throws UnreadableMessage {
+        Message message = Message.of(Topic.of("plant/7/line/3/temperature"), new byte[64]);
+        List<PeerMessage.Publishing> all = new ArrayList<>();
+        for (int i = 1; i <= 100; i++) {
+            Publication publication =
+                    new Publication(
+                            message, QoS.AT_LEAST_ONCE, false, "gateway-17", 1L << 50, null);
+            PeerMessage.Part part =
+                    new PeerMessage.Part(PeerMessage.Part.TRANSIENTS, new Matching(), i, 1, false);
+            all.add(
+                    new PeerMessage.Publishing(
+                            (1L << 60) + i, Long.MIN_VALUE, publication, List.of(part)));
+        }
+        byte[] bytes = PeerCodec.encode(new PeerMessage.Publishings(all));
+
+        assertEquals(new PeerMessage.Publishings(all), PeerCodec.decode(bytes));
+        assertTrue(bytes.length < 100 * (64 + 15), bytes.length + " bytes");
     }
 
     /** Nothing but the one exception, and no more memory than there are bytes. */

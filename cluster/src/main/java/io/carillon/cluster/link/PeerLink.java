@@ -48,6 +48,16 @@ public final class PeerLink {
         return outbox.isUp();
     }
 
+    /** The version of the protocol that was agreed with the peer; 0 while it is down. */
+    public int version() {
+        return outbox.version();
+    }
+
+    /** Whether the next message will be taken, whatever its size and class. */
+    public boolean hasRoom() {
+        return outbox.hasRoom();
+    }
+
     /**
      * Offers a message; false if it is not taken. A lossy one is dropped then, and counted. A
      * {@link Delivery#KEPT} one is refused above {@code LinkSettings.keptBytesMax}, or when the

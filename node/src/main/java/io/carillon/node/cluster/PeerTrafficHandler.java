@@ -53,6 +53,7 @@ record PeerTrafficHandler(
         try {
             switch (PeerCodec.decode(PeerMessageDispatcher.copy(body))) {
                 case PeerMessage.Publishing publishing -> receiver.received(from, publishing);
+                case PeerMessage.Publishings(var all) -> receiver.received(from, all);
                 case PeerMessage.Stored stored -> dispatcher.received(stored);
                 case PeerMessage.AllStored stored -> dispatcher.received(stored);
                 case SessionMessage session -> sessions.received(from, session);

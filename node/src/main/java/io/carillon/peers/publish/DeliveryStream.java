@@ -1,9 +1,8 @@
 package io.carillon.peers.publish;
 
 import io.carillon.cluster.NodeId;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliveryStream {
     private final int shard;
-    private final Set<PendingDelivery> unanswered = new LinkedHashSet<>();
+
     private @Nullable NodeId leader;
     private int holds;
     private boolean refused;
     private long lastNumber;
+
+    // The ends of the list of what is not answered.
+    private @Nullable PendingDelivery oldest;
+    private @Nullable PendingDelivery newest;
 
     /**
      * @param shard its number, or {@link io.carillon.peers.PeerMessage.Part#TRANSIENTS}
@@ -72,20 +75,47 @@ final class DeliveryStream {
 
     void add(PendingDelivery delivery) {
         delivery.number(++lastNumber);
-        unanswered.add(delivery);
+        delivery.previous = newest;
+        if (newest == null) {
+            oldest = delivery;
+        } else {
+            newest.next = delivery;
+        }
+        newest = delivery;
     }
 
     /** False if it was answered before. */
     boolean remove(PendingDelivery delivery) {
-        return unanswered.remove(delivery);
+        PendingDelivery previous = delivery.previous;
+        PendingDelivery next = delivery.next;
+        if (previous == null && !delivery.equals(oldest)) {
+            return false;
+        }
+        if (previous == null) {
+            oldest = next;
+        } else {
+            previous.next = next;
+        }
+        if (next == null) {
+            newest = previous;
+        } else {
+            next.previous = previous;
+        }
+        delivery.previous = null;
+        delivery.next = null;
+        return true;
     }
 
     /** The number of the first that is not answered; of the next one if all are. */
     long first() {
-        return unanswered.isEmpty() ? lastNumber + 1 : unanswered.iterator().next().number();
+        return oldest == null ? lastNumber + 1 : oldest.number();
     }
 
     List<PendingDelivery> unanswered() {
-        return List.copyOf(unanswered);
+        List<PendingDelivery> all = new ArrayList<>();
+        for (PendingDelivery each = oldest; each != null; each = each.next) {
+            all.add(each);
+        }
+        return all;
     }
 }

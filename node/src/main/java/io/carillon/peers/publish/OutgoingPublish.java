@@ -11,8 +11,8 @@ import java.util.List;
 final class OutgoingPublish {
     private final NodeId to;
     private final Publication publication;
-    private final List<Part> parts = new ArrayList<>();
-    private final List<PendingDelivery> pending = new ArrayList<>();
+    private final List<Part> parts = new ArrayList<>(1);
+    private final List<PendingDelivery> pending = new ArrayList<>(1);
 
     OutgoingPublish(NodeId to, Publication publication) {
         this.to = to;
@@ -33,7 +33,7 @@ final class OutgoingPublish {
     }
 
     boolean isAwaited() {
-        return pending.stream().anyMatch(PendingDelivery::isAwaited);
+        return pending.getFirst().isAwaited(); // for a publication, all parts or none
     }
 
     List<PendingDelivery> pending() {

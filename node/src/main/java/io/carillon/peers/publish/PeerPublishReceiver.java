@@ -4,6 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.peers.Peers;
@@ -16,12 +17,15 @@ import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.shard.queue.SequenceCheck;
 import io.carillon.shard.queue.StalePublishFilter;
 import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.LiveMatch;
 import io.carillon.topic.LoopTargets;
+import io.carillon.topic.Match;
 import io.carillon.topic.TopicTrie;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hands out what other nodes send here, and answers once all of it is stored or handed over. The
@@ -43,6 +47,9 @@ public final class PeerPublishReceiver {
     private final SequenceCheck sequenceCheck = new SequenceCheck();
 
     private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
+
+    private @Nullable Topic lastTopic;
+    private @Nullable LiveMatch lastMatch;
 
     /**
      * @param retaining told of each node that sends a retained message: who subscribes from now on
@@ -70,16 +77,21 @@ public final class PeerPublishReceiver {
         this.gate = gate;
     }
 
+    /** What is for this node of several publications. */
+    public void received(NodeId from, List<Publishing> all) {
+        for (Publishing each : all) {
+            received(from, each);
+        }
+    }
+
     /** What is for this node of a publication. */
     public void received(NodeId from, Publishing publishing) {
         loop.assertInside();
-        if (publishing.parts().stream().anyMatch(part -> part.shard() >= shards.count())) {
-            // None of it rather than some.
+        if (hasUnknownShard(publishing)) { // none of it rather than some
             answer(from, publishing, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, Set.of());
             return;
         }
-        Set<Integer> elsewhere =
-                publishing.parts().isEmpty() ? Set.of() : ConcurrentHashMap.newKeySet();
+        Set<Integer> elsewhere = ConcurrentHashMap.newKeySet();
         PublishReceipt parts =
                 new PublishReceipt(outcome -> answer(from, publishing, outcome, elsewhere));
         Publication publication = publishing.publication();
@@ -100,6 +112,15 @@ public final class PeerPublishReceiver {
             }
         }
         parts.seal();
+    }
+
+    private boolean hasUnknownShard(Publishing publishing) {
+        for (Part part : publishing.parts()) {
+            if (part.shard() >= shards.count()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** What comes again they have already: they are gone if this node was started anew. */
@@ -127,11 +148,24 @@ public final class PeerPublishReceiver {
     }
 
     private void deliver(Publication publication) {
-        for (LoopTargets each : trie.match(publication.message().topic()).deliveryLoops()) {
+        for (LoopTargets each : match(publication.message().topic()).deliveryLoops()) {
             if (deliveryLoops.kind(each.deliveryLoop()) == DeliveryLoops.Kind.EVENT_LOOP) {
                 eventLoops.get(each.deliveryLoop()).deliver(publication, each.targets(), null);
             }
         }
+    }
+
+    /** The messages of one topic often come in a row. */
+    private Match match(Topic topic) {
+        if (!topic.equals(lastTopic)) {
+            lastTopic = topic;
+            lastMatch = null;
+            return trie.match(topic);
+        }
+        if (lastMatch == null) {
+            lastMatch = trie.live(topic);
+        }
+        return lastMatch.now();
     }
 
     /** That a part is not taken is told by its number. */

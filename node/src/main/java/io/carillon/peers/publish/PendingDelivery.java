@@ -29,6 +29,10 @@ final class PendingDelivery {
 
     private boolean given;
 
+    // Its neighbours in its stream, while it is not answered.
+    @Nullable PendingDelivery previous;
+    @Nullable PendingDelivery next;
+
     PendingDelivery(
             Publication publication,
             DeliveryStream stream,

@@ -181,7 +181,7 @@ public final class PublishDispatcher implements ShardDelivery {
             return;
         }
         PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
-        List<OutgoingPublish> frames = new ArrayList<>();
+        List<OutgoingPublish> frames = new ArrayList<>(1);
         for (LoopTargets each : match) {
             DeliveryStream stream = stream(each, match);
             if (stream != null) {

@@ -313,6 +313,7 @@ public final class Sender implements OutboundConnection.Owner {
         cutter = new PartFrame.Cutter(joinsParts);
         limit.connected(joinsParts, !now.equals(before));
         outflow.resume(welcome.received(), welcome.done());
+        outbox.setVersion(welcome.version());
         up(now);
     }
 

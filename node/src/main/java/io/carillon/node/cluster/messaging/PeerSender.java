@@ -25,6 +25,7 @@ public final class PeerSender implements Peers, PeerStreams, RaftTransport {
     private static final int LOG_HEADER_BYTES = Short.BYTES + Long.BYTES;
 
     private final NodeId self;
+    private final OpenBatches batches = new OpenBatches();
 
     /** Set once, before anything is sent: the links need to be told who takes what comes. */
     private volatile @Nullable PeerLinks links;
@@ -64,16 +65,32 @@ public final class PeerSender implements Peers, PeerStreams, RaftTransport {
 
     @Override
     public boolean tell(NodeId to, PeerMessage message) {
-        return offer(to, Delivery.KEPT, PeerMessageType.TRAFFIC, PeerCodec.encode(message));
+        return offer(to, Delivery.KEPT, message);
     }
 
     @Override
     public void tellOnce(NodeId to, PeerMessage message) {
-        offer(to, Delivery.LOSSY, PeerMessageType.TRAFFIC, PeerCodec.encode(message));
+        offer(to, Delivery.LOSSY, message);
+    }
+
+    private boolean offer(NodeId to, Delivery delivery, PeerMessage message) {
+        return message instanceof PeerMessage.Publishing publishing
+                        && batch(to, delivery, publishing)
+                || offer(to, delivery, PeerMessageType.TRAFFIC, PeerCodec.encode(message));
+    }
+
+    private boolean batch(NodeId to, Delivery delivery, PeerMessage.Publishing publishing) {
+        if (batches.add(to, delivery, publishing)) {
+            return true;
+        }
+        PeerLink link = link(to);
+        flushAtTurnEnd();
+        return link != null && batches.open(link, delivery, publishing);
     }
 
     @Override
     public CompletableFuture<PeerMessage> ask(NodeId to, PeerMessage question, long timeoutMillis) {
+        batches.close(to);
         return ask(to, PeerMessageType.QUESTION, PeerCodec.encode(question), timeoutMillis)
                 .thenApply(PeerSender::decode);
     }
@@ -110,6 +127,7 @@ public final class PeerSender implements Peers, PeerStreams, RaftTransport {
         if (link == null) {
             return false;
         }
+        batches.close(to);
         boolean taken = link.offer(delivery, kind, body);
         flushAtTurnEnd();
         return taken;
@@ -155,6 +173,7 @@ public final class PeerSender implements Peers, PeerStreams, RaftTransport {
 
     private void turnEnded() {
         flushComes = false;
+        batches.closeAll();
         flush();
     }
 

@@ -1,0 +1,52 @@
+package io.carillon.peers;
+
+import io.carillon.bytes.FieldReader;
+import io.carillon.bytes.FieldWriter;
+import io.carillon.peers.PeerMessage.Publishing;
+import io.carillon.peers.PeerMessage.Publishings;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bytes of {@link Publishings}, written as the publications come. A batch refers to nothing
+ * outside itself, so it may be lost. One thread.
+ */
+public final class PublishingBatch {
+    private static final int FIRST_BYTES = 256;
+
+    private final FieldWriter out;
+    private @Nullable Publishing last;
+
+    public PublishingBatch() {
+        this(FIRST_BYTES);
+    }
+
+    public PublishingBatch(int expectedBytes) {
+        out = new FieldWriter(Math.max(FIRST_BYTES, expectedBytes)).putByte(PeerCodec.PUBLISHINGS);
+    }
+
+    public void add(Publishing publishing) {
+        PublishingFields.put(out.putFlag(true), publishing, last);
+        last = publishing;
+    }
+
+    public int length() {
+        return out.length();
+    }
+
+    /** Nothing may be added after it. */
+    public byte[] toBytes() {
+        return out.putFlag(false).toBytes();
+    }
+
+    static Publishings get(FieldReader in) {
+        List<Publishing> all = new ArrayList<>();
+        Publishing before = null;
+        while (in.getFlag()) {
+            before = PublishingFields.get(in, before);
+            all.add(before);
+        }
+        return new Publishings(all);
+    }
+}
