@@ -23,6 +23,8 @@ node:
   #shutdownTimeout: 30s
   # Threads that serve connections; 0: one for each processor
   #eventLoops: 0
+  # How sockets of clients are served: auto (epoll, or nio without it), epoll, io_uring or nio
+  #io: auto
 
 # Where clients connect, by a name of your choice; with none at all the first two.
 listeners:
@@ -189,6 +191,8 @@ mqtt:
   #receiveMax: 256
   # Most unacknowledged QoS 1 and 2 messages to one client
   #maxInflight: 64
+  # The same for a transient session while its client acknowledges promptly; where only mqtt.maxInflight is set, that number
+  #maxInflightFast: 1024
   # Most topic aliases that one client may use
   #topicAliasMax: 32
   # Most topic aliases towards one client that allows them

@@ -31,13 +31,14 @@ memory_limit() {
 
 # Sets memory_opts to the options for Java; what the user gives comes after them, and wins.
 find_memory_options() {
-    memory_opts=
+    # What was freed goes back to the system.
+    memory_opts=-XX:TrimNativeHeapInterval=15000
     mib=$(memory_limit)
     [ "${mib:-0}" -ge 200 ] || return 0
     # Code, classes and threads take 150 MiB. Half of the rest is the heap's; the node divides the other half.
-    memory_opts=-XX:MaxRAMPercentage=$((50 * (mib - 150) / mib))
+    memory_opts="$memory_opts -XX:MaxRAMPercentage=$((50 * (mib - 150) / mib))"
     if [ "$mib" -lt 2048 ]; then
-        # What was freed goes back to the system, and Java's archives stay as they are in their files.
+        # Sooner here, and Java's archives stay as they are in their files.
         memory_opts="$memory_opts -XX:TrimNativeHeapInterval=5000 -XX:ReservedCodeCacheSize=64m"
         memory_opts="$memory_opts -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
         export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"

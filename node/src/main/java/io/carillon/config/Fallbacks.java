@@ -43,6 +43,11 @@ final class Fallbacks {
             values.putIfAbsent(
                     new Setting(AuthConfig.ALLOW_ANONYMOUS.path(), "false", Origin.DEFAULT));
         }
+        if (values.isGiven(MqttKeys.MAX_INFLIGHT.path())) { // whoever sets a limit means it
+            String limit = values.get(MqttKeys.MAX_INFLIGHT).toString();
+            values.putIfAbsent(
+                    new Setting(MqttKeys.MAX_INFLIGHT_FAST.path(), limit, Origin.DEFAULT));
+        }
         size(values, StorageKeys.BLOCK_CACHE, memory.blockCacheBytes());
         size(values, StorageKeys.WRITE_BUFFERS, memory.writeBufferBytes());
         bound(values, MqttKeys.MAX_PACKET_SIZE, memory.packetBytesMax());

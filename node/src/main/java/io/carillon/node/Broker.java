@@ -30,6 +30,7 @@ import io.carillon.net.sn.SnCounts;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
 import io.carillon.node.guard.HeapPressure;
+import io.carillon.node.guard.MemoryRelease;
 import io.carillon.node.guard.OverloadGuard;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
@@ -146,6 +147,7 @@ public final class Broker implements AutoCloseable {
                                         new HeapPressure(),
                                         core.deliveryLoops())
                                 .start(ioLoops.group()));
+        parts.add("memory release", MemoryRelease.start(core.store(), ioLoops.group()));
         BrokerMetrics.Builder counted =
                 Counters.of(core, connections, listenCounts)
                         .read(Metric.LOG_LINES_LOST, logLinesLost)

@@ -16,6 +16,7 @@ import io.carillon.loop.GuardedClock;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.metrics.Readiness;
 import io.carillon.net.listen.IoLoops;
+import io.carillon.net.listen.channel.ListenException;
 import io.carillon.net.listen.limit.PortGuard;
 import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.node.cluster.ClusterCore;
@@ -81,7 +82,7 @@ record Core(
      * @param refusals counts connections between nodes that were closed since there were too many
      */
     static Core start(CarillonConfig config, ShutdownStack parts, LongAdder refusals)
-            throws StartException {
+            throws StartException, ListenException {
         // What is durable.
         RocksStore store =
                 parts.add(
@@ -105,7 +106,8 @@ record Core(
         parts.add("shards", shardLoops::settle);
 
         // Who gets what.
-        IoLoops ioLoops = parts.add("event loops", IoLoops.start(eventLoops));
+        IoLoops ioLoops =
+                parts.add("event loops", IoLoops.start(eventLoops, config.get(NodeKeys.IO)));
         LOG.info("{} event loops by {}", eventLoops, ioLoops.transport());
         ClientAccess access =
                 parts.add("client access", ClientAccess.open(config, ioLoops.group(), bans));

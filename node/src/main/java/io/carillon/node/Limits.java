@@ -226,6 +226,8 @@ final class Limits {
                 config.get(MqttKeys.QUEUE_MAX_MESSAGES),
                 config.get(MqttKeys.QUEUE_MAX_BYTES),
                 config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST,
-                config.get(MqttKeys.MAX_INFLIGHT));
+                config.get(MqttKeys.MAX_INFLIGHT),
+                Math.max(
+                        config.get(MqttKeys.MAX_INFLIGHT), config.get(MqttKeys.MAX_INFLIGHT_FAST)));
     }
 }

@@ -13,6 +13,7 @@ final class InFlight {
     }
 
     private int packetId;
+    private int bytes;
     private long turn;
     private Awaits awaits = Awaits.PUBACK;
     private @Nullable Delivery delivery;
@@ -20,6 +21,7 @@ final class InFlight {
     /** Takes the place; {@code turn} grows with each message, so that the order is not lost. */
     void take(int packetId, long turn, Awaits awaits, Delivery delivery) {
         this.packetId = packetId;
+        this.bytes = delivery.message().bytes();
         this.turn = turn;
         this.awaits = awaits;
         this.delivery = delivery;
@@ -42,6 +44,10 @@ final class InFlight {
 
     int packetId() {
         return packetId;
+    }
+
+    int bytes() {
+        return bytes;
     }
 
     long turn() {

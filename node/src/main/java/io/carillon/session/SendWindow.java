@@ -17,17 +17,23 @@ final class SendWindow {
     private static final int FIRST_PLACES = 16;
     private static final InFlight[] NO_PLACES = {};
 
-    private final int sizeMax;
+    private final WindowLimit limit;
 
     /** None, or a power of two. */
     private InFlight[] places = NO_PLACES;
 
     private int size;
+    private long bytes;
     private int lastPacketId;
     private long turns;
 
-    SendWindow(int sizeMax) {
-        this.sizeMax = sizeMax;
+    SendWindow(WindowLimit limit) {
+        this.limit = limit;
+    }
+
+    /** A message waits to be sent. */
+    void adapt(long nowMillis) {
+        limit.adapt(size, nowMillis);
     }
 
     /**
@@ -35,7 +41,7 @@ final class SendWindow {
      * but PUBLISH asks [MQTT-3.3.4-10] [MQTT-4.9.0-3].
      */
     boolean hasRoom() {
-        return size < sizeMax;
+        return limit.allowsMore(size, bytes);
     }
 
     int size() {
@@ -61,6 +67,7 @@ final class SendWindow {
                         : InFlight.Awaits.PUBACK;
         place.take(lastPacketId, turns++, awaits, delivery);
         size++;
+        bytes += place.bytes();
         return lastPacketId;
     }
 
@@ -75,8 +82,10 @@ final class SendWindow {
 
     /** The exchange is over; the identifier may be used again. */
     void close(InFlight place) {
+        bytes -= place.bytes();
         place.free();
         size--;
+        limit.answered();
     }
 
     /** Those that are not done, in the order in which they were sent. */

@@ -44,7 +44,11 @@ public final class TransientSession {
      */
     public TransientSession(int receiveMaximum, QueueLimits limits, DropListener drops) {
         this.outbox = new TransientQueue(limits, drops);
-        this.window = new SendWindow(Math.min(receiveMaximum, limits.inflightMax()));
+        this.window =
+                new SendWindow(
+                        new WindowLimit(
+                                Math.min(receiveMaximum, limits.inflightMax()),
+                                Math.min(receiveMaximum, limits.fastInflightMax())));
         this.drops = drops;
     }
 
@@ -106,6 +110,7 @@ public final class TransientSession {
      * [MQTT3-4.3.2-1] [MQTT3-4.3.3-1].
      */
     public @Nullable Publish next(long nowMillis) {
+        window.adapt(nowMillis);
         while (window.hasRoom()) {
             Delivery delivery = outbox.poll();
             if (delivery == null) {

@@ -79,6 +79,7 @@ final class DefaultsTest {
             mqtt.maxConnectionsPerAddress 0
             mqtt.maxConnectionsPerUser 0
             mqtt.maxInflight 64
+            mqtt.maxInflightFast 1024
             mqtt.maxPacketSize 1048576
             mqtt.maxQos 2
             mqtt.maxSubscriptionsPerClient 10000
@@ -119,6 +120,7 @@ final class DefaultsTest {
             mqttsn.retryTime 10000
             node.dataDir ./data
             node.eventLoops 0
+            node.io auto
             node.name host-1
             node.shutdownDelay 0
             node.shutdownTimeout 30000

@@ -177,6 +177,14 @@ public final class MqttKeys {
                     "64",
                     "Most unacknowledged QoS 1 and 2 messages to one client");
 
+    public static final Key<Integer> MAX_INFLIGHT_FAST =
+            KEYS.of(
+                    "mqtt.maxInflightFast",
+                    Types.integer(1, 65_535),
+                    "1024",
+                    "The same for a transient session while its client acknowledges promptly; where"
+                            + " only mqtt.maxInflight is set, that number");
+
     public static final Key<Integer> TOPIC_ALIAS_MAX =
             KEYS.of(
                     "mqtt.topicAliasMax",

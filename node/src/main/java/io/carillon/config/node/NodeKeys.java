@@ -54,6 +54,14 @@ public final class NodeKeys {
                     "0",
                     "Threads that serve connections; 0: one for each processor");
 
+    public static final Key<IoTransport> IO =
+            KEYS.of(
+                    "node.io",
+                    Types.choice(IoTransport.class),
+                    "auto",
+                    "How sockets of clients are served: auto (epoll, or nio without it), epoll,"
+                            + " io_uring or nio");
+
     private NodeKeys() {}
 
     public static void check(Values values, Problems problems) {

@@ -220,7 +220,10 @@ public final class Types {
 
             @Override
             public String format(E value) {
-                return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+                boolean hasOwnWord = !value.toString().equals(value.name());
+                return hasOwnWord
+                        ? value.toString()
+                        : value.name().toLowerCase(Locale.ROOT).replace('_', '-');
             }
 
             @Override

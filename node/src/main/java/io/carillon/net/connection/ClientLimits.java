@@ -78,6 +78,7 @@ public record ClientLimits(
                         queue.messagesMax(),
                         Math.min(queue.bytesMax(), (long) outboundBytesMax * QUEUE_OUTBOUNDS_MAX),
                         queue.dropOldest(),
-                        queue.inflightMax());
+                        queue.inflightMax(),
+                        queue.fastInflightMax());
     }
 }

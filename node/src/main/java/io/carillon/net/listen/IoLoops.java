@@ -1,5 +1,7 @@
 package io.carillon.net.listen;
 
+import io.carillon.config.node.IoTransport;
+import io.carillon.net.listen.channel.ListenException;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -16,29 +18,42 @@ import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.uring.IoUring;
+import io.netty.channel.uring.IoUringDatagramChannel;
+import io.netty.channel.uring.IoUringIoHandler;
+import io.netty.channel.uring.IoUringServerSocketChannel;
+import io.netty.channel.uring.IoUringSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The event loops that all connections share, on threads {@code io-0}, {@code io-1} and so on: by
- * the kernel's epoll where its native part loads, else by Java's own selector. A loop accepts,
- * reads, writes and runs the transient sessions of its connections; it never blocks.
+ * The event loops that all connections share, on threads {@code io-0}, {@code io-1} and so on. A
+ * loop accepts, reads, writes and runs the transient sessions of its connections; it never blocks.
  */
 public final class IoLoops implements AutoCloseable {
     private static final long STOP_TIMEOUT_SECONDS = 5;
 
     private final EventLoopGroup group;
     private final List<EventLoop> loops;
-    private final Class<? extends ServerChannel> serverChannel;
+    private final Transport transport;
 
-    private IoLoops(
-            int count, IoHandlerFactory transport, Class<? extends ServerChannel> serverChannel) {
+    private record Transport(
+            IoTransport name,
+            Supplier<IoHandlerFactory> handlers,
+            Class<? extends ServerChannel> server,
+            Class<? extends Channel> client,
+            Class<? extends DatagramChannel> datagrams) {}
+
+    private IoLoops(int count, Transport transport) {
         this.group =
-                new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("io"), transport);
-        this.serverChannel = serverChannel;
+                new MultiThreadIoEventLoopGroup(
+                        count, new DefaultThreadFactory("io"), transport.handlers().get());
+        this.transport = transport;
         List<EventLoop> all = new ArrayList<>();
         for (EventExecutor each : group) {
             int number = all.size();
@@ -49,16 +64,58 @@ public final class IoLoops implements AutoCloseable {
         this.loops = List.copyOf(all);
     }
 
-    /** Starts that many loops, by epoll if this system has it. */
-    public static IoLoops start(int count) {
-        return Epoll.isAvailable()
-                ? new IoLoops(count, EpollIoHandler.newFactory(), EpollServerSocketChannel.class)
-                : nio(count);
+    /**
+     * Starts that many loops.
+     *
+     * @throws ListenException if this system does not offer the transport
+     */
+    public static IoLoops start(int count, IoTransport wanted) throws ListenException {
+        return new IoLoops(count, transport(wanted));
     }
 
-    /** Starts that many loops on Java's own selector. */
-    static IoLoops nio(int count) {
-        return new IoLoops(count, NioIoHandler.newFactory(), NioServerSocketChannel.class);
+    private static Transport transport(IoTransport wanted) throws ListenException {
+        return switch (wanted) {
+            case AUTO -> transport(Epoll.isAvailable() ? IoTransport.EPOLL : IoTransport.NIO);
+            case EPOLL -> {
+                require(wanted, Epoll.unavailabilityCause());
+                yield new Transport(
+                        wanted,
+                        EpollIoHandler::newFactory,
+                        EpollServerSocketChannel.class,
+                        EpollSocketChannel.class,
+                        EpollDatagramChannel.class);
+            }
+            case IO_URING -> {
+                require(wanted, IoUring.unavailabilityCause());
+                yield new Transport(
+                        wanted,
+                        IoUringIoHandler::newFactory,
+                        IoUringServerSocketChannel.class,
+                        IoUringSocketChannel.class,
+                        IoUringDatagramChannel.class);
+            }
+            case NIO ->
+                    new Transport(
+                            wanted,
+                            NioIoHandler::newFactory,
+                            NioServerSocketChannel.class,
+                            NioSocketChannel.class,
+                            NioDatagramChannel.class);
+        };
+    }
+
+    private static void require(IoTransport wanted, @Nullable Throwable obstacle)
+            throws ListenException {
+        if (obstacle != null) {
+            throw new ListenException(
+                    "node.io is %s, which this system does not offer (%s); set node.io to auto%s"
+                            .formatted(
+                                    wanted,
+                                    obstacle.getMessage(),
+                                    wanted == IoTransport.IO_URING
+                                            ? ", or allow io_uring in the container's seccomp profile"
+                                            : ""));
+        }
     }
 
     /** The loops, by the number in their threads' names. */
@@ -66,9 +123,9 @@ public final class IoLoops implements AutoCloseable {
         return loops;
     }
 
-    /** What moves the bytes, for the log: {@code epoll} or {@code nio}. */
-    public String transport() {
-        return serverChannel == EpollServerSocketChannel.class ? "epoll" : "nio";
+    /** What moves the bytes. */
+    public IoTransport transport() {
+        return transport.name();
     }
 
     /** All loops as Netty wants them. */
@@ -78,19 +135,15 @@ public final class IoLoops implements AutoCloseable {
 
     /** Of connections to others. */
     public Class<? extends Channel> clientChannel() {
-        return serverChannel == EpollServerSocketChannel.class
-                ? EpollSocketChannel.class
-                : NioSocketChannel.class;
+        return transport.client();
     }
 
     Class<? extends ServerChannel> serverChannel() {
-        return serverChannel;
+        return transport.server();
     }
 
     Class<? extends DatagramChannel> datagramChannel() {
-        return serverChannel == EpollServerSocketChannel.class
-                ? EpollDatagramChannel.class
-                : NioDatagramChannel.class;
+        return transport.datagrams();
     }
 
     /** Ends the loops once their tasks are done; gives up after five seconds. */

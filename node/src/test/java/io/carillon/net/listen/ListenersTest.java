@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.node.IoTransport;
 import io.carillon.net.listen.channel.ListenException;
+import io.netty.channel.uring.IoUring;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -19,6 +21,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Listeners without TLS: opening, the errors of opening, and the limit of connections. */
 public final class ListenersTest {
@@ -33,9 +36,17 @@ public final class ListenersTest {
         }
     }
 
-    @Test
-    void servesWithoutEpoll() throws Exception {
-        try (ListenersUnderTest open = ListenersUnderTest.openNio(listener("a", "mqtt"));
+    /** Containers often forbid io_uring: there the test sees the refusal. */
+    @ParameterizedTest
+    @EnumSource
+    void servesByEachTransportOrSaysWhyNot(IoTransport transport) throws Exception {
+        if (transport == IoTransport.IO_URING && !IoUring.isAvailable()) {
+            ListenException error =
+                    assertThrows(ListenException.class, () -> IoLoops.start(1, transport));
+            assertTrue(error.getMessage().contains("set node.io to auto"), error.getMessage());
+            return;
+        }
+        try (ListenersUnderTest open = ListenersUnderTest.open(transport, listener("a", "mqtt"));
                 Socket client = open.connect("a")) {
             assertEchoes(client);
         }

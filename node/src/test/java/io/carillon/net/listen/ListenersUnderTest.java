@@ -4,6 +4,7 @@ import io.carillon.address.AddressGroups;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
+import io.carillon.config.node.IoTransport;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.net.listen.channel.CertificateRevoked;
 import io.carillon.net.listen.channel.ClientCertificate;
@@ -97,12 +98,13 @@ public final class ListenersUnderTest implements AutoCloseable {
     /** Opens listeners by settings such as {@code listeners.a.type=ws}. */
     public static ListenersUnderTest open(String... settings)
             throws ListenException, ConfigException {
-        return new ListenersUnderTest(IoLoops.start(2), List.of(settings));
+        return new ListenersUnderTest(IoLoops.start(2, IoTransport.AUTO), List.of(settings));
     }
 
-    /** The same on the loops that systems without epoll use. */
-    static ListenersUnderTest openNio(String... settings) throws ListenException, ConfigException {
-        return new ListenersUnderTest(IoLoops.nio(2), List.of(settings));
+    /** The same by that transport. */
+    static ListenersUnderTest open(IoTransport transport, String... settings)
+            throws ListenException, ConfigException {
+        return new ListenersUnderTest(IoLoops.start(2, transport), List.of(settings));
     }
 
     private static ListenLimits limits(CarillonConfig config) {

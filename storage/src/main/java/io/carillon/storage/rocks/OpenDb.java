@@ -82,6 +82,10 @@ final class OpenDb {
         return family(space).handle();
     }
 
+    List<ColumnFamilyHandle> handles() {
+        return handles;
+    }
+
     int id(Space space) {
         return family(space).id();
     }

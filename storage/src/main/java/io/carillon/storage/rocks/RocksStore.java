@@ -225,6 +225,23 @@ public final class RocksStore implements Store {
         }
     }
 
+    /**
+     * Has the write buffers written to tables, which frees them. Does not wait for that, but may
+     * block on the disk. Nothing happens to a store that is closed or has failed.
+     */
+    public void emptyWriteBuffers() {
+        long stamp = inUse.readLock();
+        try (FlushOptions soon = new FlushOptions().setWaitForFlush(false)) {
+            if (!closed && failure == null) {
+                db.rocks().flush(soon, db.handles());
+            }
+        } catch (RocksDBException e) {
+            LOG.warn("the store's write buffers stay in memory: {}", e.getMessage());
+        } finally {
+            inUse.unlockRead(stamp);
+        }
+    }
+
     /** Moves what the space has in memory to a table. For tests; RocksDB does it by itself. */
     void flush(Space space) {
         long stamp = enter();

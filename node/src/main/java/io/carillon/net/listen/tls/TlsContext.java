@@ -7,6 +7,8 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslCertificateCompressionConfig;
+import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -182,6 +184,12 @@ public final class TlsContext implements AutoCloseable {
                                     case OPTIONAL -> ClientAuth.OPTIONAL;
                                     case REQUIRED -> ClientAuth.REQUIRE;
                                 });
+        if (provider != SslProvider.JDK) {
+            // Netty would compress the same chain anew at each handshake.
+            builder.option(
+                    OpenSslContextOption.CERTIFICATE_COMPRESSION_ALGORITHMS,
+                    OpenSslCertificateCompressionConfig.newBuilder().build());
+        }
         if (!material.revoked().isEmpty()) {
             builder.trustManager(Revocation.trust(material.clientCas(), material.revoked()));
         } else if (!material.clientCas().isEmpty()) {

@@ -10,6 +10,7 @@ import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +50,10 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
             context.fireUserEventTriggered(event);
         } else if (outcome.isSuccess()) {
             SslHandler handler = context.pipeline().get(SslHandler.class);
-            tls.certified().add(context.channel(), handler.engine().getSession());
+            SSLEngine engine = handler.engine();
+            if (engine.getWantClientAuth() || engine.getNeedClientAuth()) { // else it would throw
+                tls.certified().add(context.channel(), engine.getSession());
+            }
             context.pipeline().remove(this);
         } else if (outcome.cause() instanceof ClosedChannelException) {
             // It went away by itself, as balancers do that only look whether somebody listens.

@@ -1,0 +1,79 @@
+package io.carillon.node.guard;
+
+import io.carillon.storage.rocks.RocksStore;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the memory of a peak back to the system once the node is quiet. G1 shrinks the heap only
+ * when it marks it, which a quiet node never makes it do. Marking at fixed intervals would cost a
+ * large heap CPU for ever, so it is asked for once after each peak.
+ */
+public final class MemoryRelease implements AutoCloseable {
+    private static final long INTERVAL_MILLIS = 5_000;
+
+    /** A node that allocates less in an interval is quiet: some thousand messages a second. */
+    static final long QUIET_BYTES = 32L << 20;
+
+    static final int QUIET_INTERVALS = 4;
+    static final long GROWTH_BYTES_MIN = 32L << 20;
+
+    /** The process's memory. */
+    interface Memory {
+        /** All that Java has allocated since its start. */
+        long allocatedBytes();
+
+        /** The heap and the store's write buffers. */
+        long heldBytes();
+
+        /** Begins to give back what is not needed, or stops. Does not block. */
+        void release(boolean on);
+    }
+
+    private final Memory memory;
+    private long allocatedBefore;
+
+    /** The least that was held since the last release. */
+    private long heldAtRest;
+
+    private int quietIntervals;
+    private boolean releasing;
+    private @Nullable ScheduledFuture<?> checks;
+
+    MemoryRelease(Memory memory) {
+        this.memory = memory;
+    }
+
+    public static MemoryRelease start(RocksStore store, ScheduledExecutorService timer) {
+        MemoryRelease release = new MemoryRelease(new ProcessMemory(store));
+        release.checks =
+                timer.scheduleWithFixedDelay(
+                        release::check, INTERVAL_MILLIS, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        return release;
+    }
+
+    void check() {
+        long allocated = memory.allocatedBytes();
+        quietIntervals = allocated - allocatedBefore < QUIET_BYTES ? quietIntervals + 1 : 0;
+        allocatedBefore = allocated;
+        heldAtRest = Math.min(heldAtRest, memory.heldBytes());
+        if (releasing) {
+            releasing = false;
+            memory.release(false);
+            heldAtRest = memory.heldBytes();
+        } else if (quietIntervals >= QUIET_INTERVALS
+                && memory.heldBytes() >= heldAtRest + GROWTH_BYTES_MIN) {
+            releasing = true;
+            memory.release(true);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (checks != null) {
+            checks.cancel(false);
+        }
+    }
+}

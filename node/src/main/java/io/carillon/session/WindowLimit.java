@@ -1,0 +1,57 @@
+package io.carillon.session;
+
+/**
+ * How many messages a transient session may have in flight. It doubles whenever the client answers
+ * a full window within {@value #PERIOD_MILLIS} ms, and falls to what the client answers in that
+ * time. So a fast client is not idle while its acknowledgements travel, and a slow member of a
+ * shared group does not sit on messages.
+ */
+final class WindowLimit {
+    static final long PERIOD_MILLIS = 100;
+
+    /** With so much in flight only the least number of messages is allowed. */
+    static final long GROWN_BYTES_MAX = 256 << 10;
+
+    private final int least;
+    private final int most;
+    private int messages;
+
+    // Since the last change.
+    private long sinceMillis;
+    private int answered;
+    private boolean wasFull;
+
+    WindowLimit(int least, int most) {
+        this.least = least;
+        this.most = most;
+        this.messages = least;
+    }
+
+    boolean allowsMore(int inFlight, long inFlightBytes) {
+        return inFlight < least || inFlight < messages && inFlightBytes < GROWN_BYTES_MAX;
+    }
+
+    void answered() {
+        answered++;
+    }
+
+    /** To be called before a message is sent, or would be if the window had room. */
+    void adapt(int inFlight, long nowMillis) {
+        long elapsed = nowMillis - sinceMillis;
+        if (elapsed >= PERIOD_MILLIS || elapsed < 0) {
+            change(
+                    Math.min(messages, answered * PERIOD_MILLIS / Math.max(elapsed, PERIOD_MILLIS)),
+                    nowMillis);
+        } else if (answered >= messages && wasFull) {
+            change(2L * messages, nowMillis);
+        }
+        wasFull |= inFlight >= messages;
+    }
+
+    private void change(long wanted, long nowMillis) {
+        messages = Math.clamp(wanted, least, most);
+        sinceMillis = nowMillis;
+        answered = 0;
+        wasFull = false;
+    }
+}

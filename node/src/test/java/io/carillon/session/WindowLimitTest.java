@@ -1,0 +1,81 @@
+package io.carillon.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The window of a transient session follows the speed of its client. */
+final class WindowLimitTest {
+    private static final QueueLimits LIMITS = new QueueLimits(100_000, 1 << 30, false, 64, 1_024);
+
+    private TransientSession session = new TransientSession(65_535, LIMITS, (_, _) -> {});
+    private long now = 1_000_000;
+    private int payloadBytes = 10;
+
+    @Test
+    void doublesForAFastClientUpToTheLimit() {
+        assertEquals(List.of(64, 128, 256, 512, 1_024, 1_024), rounds(6, 1));
+    }
+
+    @Test
+    void staysForASlowClient() {
+        assertEquals(List.of(64, 64, 64, 64), rounds(4, 150));
+    }
+
+    @Test
+    void shrinksToWhatAClientThatBecomesSlowAnswersInAPeriod() {
+        rounds(6, 1);
+        assertEquals(List.of(1_024, 256, 64, 64), rounds(4, 400));
+    }
+
+    @Test
+    void beginsSmallAfterAPause() {
+        rounds(6, 1);
+        now += 60_000;
+        assertEquals(List.of(64, 128), rounds(2, 1));
+    }
+
+    /** [MQTT-3.3.4-9] */
+    @Test
+    void neverPassesTheReceiveMaximum() {
+        session = new TransientSession(100, LIMITS, (_, _) -> {});
+        assertEquals(List.of(64, 100, 100), rounds(3, 1));
+    }
+
+    @Test
+    void growsOnlyAsFarAsItsBytesAllow() {
+        payloadBytes = 2_047;
+        assertEquals(List.of(64, 128, 128, 128), rounds(4, 1));
+        payloadBytes = 100_000;
+        session = new TransientSession(65_535, LIMITS, (_, _) -> {});
+        assertEquals(List.of(64, 64, 64), rounds(3, 1));
+    }
+
+    /** How many messages are sent in each round, all of which are answered after so long. */
+    private List<Integer> rounds(int count, long millis) {
+        Message message = Message.of(Topic.of("t"), new byte[payloadBytes]);
+        List<Integer> sizes = new ArrayList<>();
+        for (int round = 0; round < count; round++) {
+            while (session.waiting() < 2_000) {
+                session.add(
+                        new Delivery(
+                                message, QoS.AT_LEAST_ONCE, false, Publish.NO_IDENTIFIERS, null));
+            }
+            List<Publish> sent = new ArrayList<>();
+            for (Publish next = session.next(now); next != null; next = session.next(now)) {
+                sent.add(next);
+            }
+            sizes.add(sent.size());
+            now += millis;
+            sent.forEach(each -> session.puback(new Puback(each.packetId())));
+        }
+        return sizes;
+    }
+}
