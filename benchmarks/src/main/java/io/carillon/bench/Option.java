@@ -18,6 +18,7 @@ enum Option {
     SECONDS("SECONDS", "how long to measure, or to hold idle connections", "10"),
     COUNT("MESSAGES", "per publisher; measures these instead of --seconds", "0"),
     WARMUP("SECONDS", "load before the measurement", "3"),
+    STEADY("SECONDS", "at most so much more warm-up, until the broker gets no faster", "0"),
     PAIRS("NUMBER", "publishers with a subscriber (or offline session) each", "100"),
     SESSIONS("NUMBER", "offline sessions of each topic", "1"),
     PUBLISHERS("NUMBER", "publishers", "1"),

@@ -45,6 +45,7 @@ final class SettingsReader {
                 number(Option.SECONDS, 1, DAY_SECONDS),
                 number(Option.COUNT, arguments.command().countsOnly() ? 1 : 0, Integer.MAX_VALUE),
                 number(Option.WARMUP, 0, DAY_SECONDS),
+                number(Option.STEADY, 0, DAY_SECONDS),
                 number(Option.PAIRS, 1, CLIENTS_MAX),
                 number(Option.SESSIONS, 1, CLIENTS_MAX),
                 number(Option.PUBLISHERS, 1, CLIENTS_MAX),

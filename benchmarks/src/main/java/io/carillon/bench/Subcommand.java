@@ -128,7 +128,7 @@ enum Subcommand {
             case RATE -> isOnline() && this != SINGLE;
             case SECONDS -> !countsOnly();
             case COUNT -> publishes();
-            case WARMUP -> this == CONNECT || isOnline();
+            case WARMUP, STEADY -> this == CONNECT || isOnline();
             case PAIRS -> this == OFFLINE || isOnline() && !PUBLISHER_GROUPS.contains(this);
             case PUBLISHERS -> this == MIXED || this == RETAINED || PUBLISHER_GROUPS.contains(this);
             case SUBSCRIBERS ->

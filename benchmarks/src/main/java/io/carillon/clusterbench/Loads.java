@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class Loads {
     private static final int TIMEOUT_SECONDS = 600;
     private static final int FAULTS_FOUND = 1;
+    private static final double GAIN_MIN = 0.05;
 
     private final Project project;
     private final Page page;
@@ -36,7 +37,8 @@ final class Loads {
     void pairs(Nodes nodes, String where, int qos, boolean apart)
             throws CompareException, InterruptedException {
         List<String> words = words("pairs --pairs 20 --payload 64 --window 100 --qos " + qos);
-        words.addAll(List.of("--seconds", Integer.toString(seconds), "--warmup", "5"));
+        words.addAll(
+                List.of("--seconds", Integer.toString(seconds), "--warmup", "2", "--steady", "60"));
         RunReport report = run(nodes, words, apart);
         page.load(
                 "pairs q" + qos,
@@ -52,7 +54,8 @@ final class Loads {
     void latency(Nodes nodes, String where, int qos, boolean apart)
             throws CompareException, InterruptedException {
         List<String> words = words("latency --pairs 20 --payload 64 --rate 2000 --qos " + qos);
-        words.addAll(List.of("--seconds", Integer.toString(seconds), "--warmup", "5"));
+        words.addAll(
+                List.of("--seconds", Integer.toString(seconds), "--warmup", "2", "--steady", "60"));
         RunReport report = run(nodes, words, apart);
         page.load(
                 "2,000/s q" + qos,
@@ -69,7 +72,7 @@ final class Loads {
             throws CompareException, InterruptedException {
         List<String> words = words("offline --pairs 20 --payload 64 --window 100 --qos " + qos);
         words.addAll(List.of("--count", Integer.toString(count)));
-        RunReport report = run(nodes, words, true);
+        RunReport report = runWarm(nodes, words);
         page.load(
                 "durable q" + qos,
                 where,
@@ -85,7 +88,7 @@ final class Loads {
             throws CompareException, InterruptedException {
         List<String> words = words("offline --pairs 1 --payload 64 --window 1 --qos " + qos);
         words.addAll(List.of("--count", Integer.toString(count)));
-        RunReport report = run(nodes, words, true);
+        RunReport report = runWarm(nodes, words);
         page.load(
                 "durable q" + qos + ", one at a time",
                 where,
@@ -123,6 +126,20 @@ final class Loads {
         return micros.isPresent()
                 ? OptionalDouble.of(micros.getAsDouble() / 1_000)
                 : OptionalDouble.empty();
+    }
+
+    /** Repeats a load that is counted for as long as the nodes get faster by it. */
+    private RunReport runWarm(Nodes nodes, List<String> words)
+            throws CompareException, InterruptedException {
+        double best = 0;
+        while (true) {
+            RunReport report = run(nodes, words, true);
+            double rate = report.number("publishedPerSecond").orElse(0);
+            if (rate <= best * (1 + GAIN_MIN)) {
+                return report;
+            }
+            best = rate;
+        }
     }
 
     private RunReport run(Nodes nodes, List<String> words, boolean apart)

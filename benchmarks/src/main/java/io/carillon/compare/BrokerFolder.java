@@ -47,6 +47,14 @@ record BrokerFolder(Path path, int port, int tlsPort) {
         }
     }
 
+    static int freePort() throws CompareException {
+        try (ServerSocket socket = free()) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new CompareException("no port is free: " + e, e);
+        }
+    }
+
     private static ServerSocket free() throws IOException {
         return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }

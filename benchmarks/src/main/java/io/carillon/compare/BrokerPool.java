@@ -2,11 +2,11 @@ package io.carillon.compare;
 
 import io.carillon.bench.report.ProcessUsage;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * The brokers that the comparison has started. They stay up between loads, so that those in Java
@@ -19,57 +19,61 @@ final class BrokerPool implements AutoCloseable {
     private static final int LOOK_EVERY_MILLIS = 500;
     private static final int IDLE_LOOKS_MAX = 40;
 
-    private final Map<String, Broker> brokers = new LinkedHashMap<>();
-    private final Map<String, RunningBroker> running = new LinkedHashMap<>();
+    private final List<Broker> brokers;
+
+    /** The nodes of each broker that runs. */
+    private final Map<String, List<RunningBroker>> running = new LinkedHashMap<>();
 
     BrokerPool(List<Broker> brokers) {
-        brokers.forEach(broker -> this.brokers.put(broker.name(), broker));
+        this.brokers = List.copyOf(brokers);
     }
 
-    List<String> names() {
-        return List.copyOf(brokers.keySet());
+    List<Broker> brokers() {
+        return brokers;
     }
 
-    /**
-     * The broker of that name; starts it if it does not run.
-     *
-     * @param fresh true for one that has done nothing since it was started
-     */
-    synchronized Target target(String name, boolean fresh)
+    /** The broker as the load needs it: alone or as a cluster, and fresh if it asks for that. */
+    synchronized Target target(Broker broker, LoadCase load)
             throws CompareException, InterruptedException {
-        RunningBroker now = running.get(name);
-        if (now != null && (fresh || !now.alive())) {
-            now.close();
-            running.remove(name);
-            now = null;
-        }
-        if (now == null) {
-            Broker broker = brokers.get(name);
-            if (broker == null) {
-                throw new CompareException("no broker " + name);
-            }
-            now = RunningBroker.start(broker);
-            running.put(name, now);
+        List<Broker> nodes = load.section() == Section.CLUSTER ? broker.nodes() : List.of(broker);
+        List<RunningBroker> now = running.get(broker.name());
+        if (now == null || load.fresh() || !alive(broker.name()) || now.size() != nodes.size()) {
+            stop(broker.name());
+            now = RunningBroker.start(nodes);
+            running.put(broker.name(), now);
         }
         return Target.of(now);
     }
 
     synchronized boolean alive(String name) {
-        RunningBroker broker = running.get(name);
-        return broker != null && broker.alive();
+        List<RunningBroker> nodes = running.get(name);
+        return nodes != null && nodes.stream().allMatch(RunningBroker::alive);
+    }
+
+    /** The resident memory of each broker that runs. */
+    synchronized Map<String, Long> memoryBytes() throws CompareException {
+        Map<String, Long> bytes = new LinkedHashMap<>();
+        for (String name : running.keySet()) {
+            bytes.put(name, usage(name::equals).residentBytes());
+        }
+        return bytes;
     }
 
     /** CPU time used so far by all but that one, in µs. */
     synchronized long othersMicros(String name) throws CompareException {
-        List<Long> pids = new ArrayList<>();
-        running.forEach(
-                (other, broker) -> {
-                    if (!other.equals(name) && broker.alive()) {
-                        pids.add(broker.pid());
-                    }
-                });
+        return usage(other -> !other.equals(name)).cpuMicros();
+    }
+
+    private ProcessUsage usage(Predicate<String> names) throws CompareException {
+        List<Long> pids =
+                running.entrySet().stream()
+                        .filter(each -> names.test(each.getKey()))
+                        .flatMap(each -> each.getValue().stream())
+                        .filter(RunningBroker::alive)
+                        .map(RunningBroker::pid)
+                        .toList();
         try {
-            return ProcessUsage.of(pids).cpuMicros();
+            return ProcessUsage.of(pids);
         } catch (IOException e) {
             throw new CompareException("a broker that was idle has ended", e);
         }
@@ -90,9 +94,17 @@ final class BrokerPool implements AutoCloseable {
         }
     }
 
+    private void stop(String name) {
+        List<RunningBroker> nodes = running.remove(name);
+        if (nodes != null) {
+            nodes.forEach(node -> node.process().destroy()); // none waits for the others
+            nodes.forEach(RunningBroker::close);
+        }
+    }
+
+    /** Stops all; they can be started again. */
     @Override
     public synchronized void close() {
-        running.values().forEach(RunningBroker::close);
-        running.clear();
+        List.copyOf(running.keySet()).forEach(this::stop);
     }
 }

@@ -1,15 +1,16 @@
 package io.carillon.compare;
 
 import io.carillon.config.Version;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Configures each known broker: limits are lifted where possible, single clients are not logged,
@@ -18,7 +19,8 @@ import java.util.regex.Pattern;
 final class BrokerSetups {
     private static final String MOSQUITTO = "mosquitto.conf";
     private static final String FLASHMQ = "flashmq.conf";
-    private static final String CARILLON = "carillon.yaml";
+
+    private static final String ARTEMIS_VERSION = "2.57.0";
 
     private static final Pattern NUMBER = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?");
 
@@ -46,7 +48,12 @@ final class BrokerSetups {
      */
     List<Broker> brokers() throws CompareException, InterruptedException {
         Map<String, BrokerSetup> setups = new LinkedHashMap<>();
-        setups.put("carillon", this::carillon);
+        setups.put(
+                "carillon",
+                () ->
+                        new CarillonSetup(project.work(), "carillon", project.carillon(), List.of())
+                                .broker(Version.TEXT));
+        setups.put("artemis", this::artemis);
         setups.put("flashmq", this::flashMq);
         setups.put("hivemq", this::hiveMq);
         setups.put("mosquitto", this::mosquitto);
@@ -60,7 +67,21 @@ final class BrokerSetups {
                 add(brokers, setup.getKey(), setup.getValue());
             }
         }
+        for (Map.Entry<String, String> build : options.builds.entrySet()) {
+            brokers.add(build(build.getKey(), List.of(build.getValue().split(","))));
+        }
         return brokers;
+    }
+
+    /** Another build of Carillon: its program, and settings. */
+    private Broker build(String name, List<String> words)
+            throws CompareException, InterruptedException {
+        Path program = executable(Path.of(words.getFirst()));
+        List<String> settings = words.subList(1, words.size());
+        String version =
+                version(program, "--version")
+                        + settings.stream().map(", "::concat).collect(Collectors.joining());
+        return new CarillonSetup(project.work(), name, program, settings).broker(version);
     }
 
     Map<String, String> missing() {
@@ -79,46 +100,6 @@ final class BrokerSetups {
         }
     }
 
-    private Broker carillon() throws CompareException, InterruptedException {
-        BrokerFolder folder = folder("carillon");
-        folder.write(
-                CARILLON,
-                """
-                # Everything else is at its default; above all storage.fsync is always.
-                node:
-                  dataDir: data
-                listeners:
-                  tcp:
-                    type: mqtt
-                    bind: 127.0.0.1:PORT
-                  tls:
-                    type: mqtts
-                    bind: 127.0.0.1:TLS_PORT
-                    tls:
-                      certificate: server.pem
-                      privateKey: server.key
-                http:
-                  bind: 127.0.0.1:0
-                mqtt:
-                  receiveMax: 65535
-                  maxInflight: 65535
-                  outbound:
-                    maxBytes: 64MiB
-                  queue:
-                    maxMessages: 100000000
-                    maxBytes: 1TiB
-                """);
-        return new Broker(
-                "carillon",
-                Version.TEXT,
-                "on disk, acknowledged after fsync",
-                folder.port(),
-                OptionalInt.of(folder.tlsPort()),
-                folder.path(),
-                List.of(CARILLON),
-                List.of(project.carillon().toString(), "--config", CARILLON));
-    }
-
     private Broker mosquitto() throws CompareException, InterruptedException {
         Path program = program("mosquitto", "Debian's package is mosquitto");
         BrokerFolder folder = folder("mosquitto");
@@ -126,11 +107,12 @@ final class BrokerSetups {
                 MOSQUITTO,
                 """
                 # Without persistence: sessions, queues and retained messages are in memory.
+                user USER
                 persistence false
                 allow_anonymous true
                 per_listener_settings false
                 set_tcp_nodelay true
-                max_inflight_messages 0
+                max_inflight_messages 65534
                 max_queued_messages 0
                 max_queued_bytes 0
                 max_inflight_bytes 0
@@ -141,15 +123,14 @@ final class BrokerSetups {
                 listener TLS_PORT 127.0.0.1
                 certfile server.pem
                 keyfile server.key
-                """);
+                """
+                        .replace("USER", System.getProperty("user.name")));
         return new Broker(
                 "mosquitto",
                 version(program, "-h"),
                 "in memory",
-                folder.port(),
-                OptionalInt.of(folder.tlsPort()),
-                folder.path(),
-                List.of(MOSQUITTO),
+                folder,
+                MOSQUITTO,
                 List.of(program.toString(), "-c", MOSQUITTO));
     }
 
@@ -166,17 +147,20 @@ final class BrokerSetups {
                 max_qos_msg_pending_per_client 65535
                 max_qos_bytes_pending_per_client 268435456
                 client_max_write_buffer_size 67108864
+                max_event_loop_drift 3600000
                 listen {
                   protocol mqtt
                   inet_protocol ip4
                   inet4_bind_address 127.0.0.1
                   port PORT
+                  tcp_nodelay true
                 }
                 listen {
                   protocol mqtt
                   inet_protocol ip4
                   inet4_bind_address 127.0.0.1
                   port TLS_PORT
+                  tcp_nodelay true
                   fullchain server.pem
                   privkey server.key
                 }
@@ -185,26 +169,42 @@ final class BrokerSetups {
                 "flashmq",
                 version(program, "--version"),
                 "in memory",
-                folder.port(),
-                OptionalInt.of(folder.tlsPort()),
-                folder.path(),
-                List.of(FLASHMQ),
+                folder,
+                FLASHMQ,
                 List.of(program.toString(), "--config-file", FLASHMQ));
     }
 
     private Broker hiveMq() throws CompareException, InterruptedException {
-        List<String> command = new HiveMqLibrary(project.work(), options.hiveMqVersion).command();
+        List<String> command =
+                new MavenLibrary(
+                                project.work(),
+                                options.hiveMqVersion,
+                                "com.hivemq:hivemq-community-edition-embedded")
+                        .command(HiveMqMain.class);
         BrokerFolder folder = folder("hivemq");
-        folder.write("config.xml", HiveMqLibrary.CONFIGURATION);
+        folder.write("config.xml", HiveMqMain.CONFIGURATION);
         return new Broker(
-                "hivemq",
-                options.hiveMqVersion,
-                "in memory",
-                folder.port(),
-                OptionalInt.of(folder.tlsPort()),
-                folder.path(),
-                List.of("config.xml"),
-                command);
+                "hivemq", options.hiveMqVersion, "in memory", folder, "config.xml", command);
+    }
+
+    private Broker artemis() throws CompareException, InterruptedException {
+        List<String> command =
+                new MavenLibrary(
+                                project.work(),
+                                ARTEMIS_VERSION,
+                                "org.apache.artemis:artemis-server",
+                                "org.apache.artemis:artemis-mqtt-protocol")
+                        .command(ArtemisMain.class);
+        BrokerFolder folder = folder("artemis");
+        folder.write("broker.xml", ArtemisMain.CONFIGURATION);
+        return new Broker(
+                        "artemis",
+                        ARTEMIS_VERSION,
+                        "on disk, acknowledged after fsync",
+                        folder,
+                        "broker.xml",
+                        command)
+                .forQueuesOnly();
     }
 
     private BrokerFolder folder(String name) throws CompareException, InterruptedException {
@@ -213,9 +213,19 @@ final class BrokerSetups {
         return folder;
     }
 
-    private static Path program(String name, String advice) throws CompareException {
-        return Programs.find(name)
-                .orElseThrow(() -> new CompareException("not installed (" + advice + ")"));
+    private Path program(String name, String advice) throws CompareException {
+        Path given = options.programs.get(name);
+        return given != null
+                ? executable(given)
+                : Programs.find(name)
+                        .orElseThrow(() -> new CompareException("not installed (" + advice + ")"));
+    }
+
+    private static Path executable(Path file) throws CompareException {
+        if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
+            throw new CompareException(file + " is no program");
+        }
+        return file.toAbsolutePath();
     }
 
     private String version(Path program, String option) throws InterruptedException {

@@ -58,7 +58,11 @@ public final class CompareMain implements Callable<Integer> {
         }
         Generator generator =
                 new Generator(
-                        project.generator(), project.work(), options.seconds(), options.warmup());
+                        project.generator(),
+                        project.work(),
+                        options.seconds(),
+                        options.warmup(),
+                        options.steady());
         Results results = measure(brokers, generator, files, loads);
         ComparisonPage page =
                 new ComparisonPage(
@@ -76,13 +80,13 @@ public final class CompareMain implements Callable<Integer> {
 
     private Results measure(
             List<Broker> brokers, Generator generator, ResultFiles files, List<LoadCase> loads)
-            throws InterruptedException {
+            throws CompareException, InterruptedException {
         try (BrokerPool pool = new BrokerPool(brokers)) {
             // Ctrl-C leaves no broker behind.
             Thread end = new Thread(pool::close, "end");
             Runtime.getRuntime().addShutdownHook(end);
             return new Comparison(pool, options.given, generator, files.raw())
-                    .run(loads, options.rounds());
+                    .run(loads, options.rounds(), options.rest());
         }
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs all loads with all brokers, interleaved: each load with each broker in turn, and all of that
@@ -28,28 +29,53 @@ final class Comparison {
     }
 
     /** Runs to the end; a run that fails is an outcome too. */
-    Results run(List<LoadCase> loads, int rounds) throws InterruptedException {
-        for (int round = 1; round <= rounds; round++) {
-            for (LoadCase load : loads) {
-                for (String name : pool.names()) {
-                    add(load, measureManaged(load, name, round));
-                }
-                for (ExternalBroker broker : given) {
-                    add(load, measureExternal(load, broker, round));
+    Results run(List<LoadCase> loads, int rounds, int restSeconds)
+            throws CompareException, InterruptedException {
+        List<LoadCase> alone =
+                loads.stream().filter(load -> load.section() != Section.CLUSTER).toList();
+        interleave(alone.stream().filter(load -> !load.fresh()).toList(), rounds);
+        if (restSeconds > 0 && !results.outcomes().isEmpty()) {
+            TimeUnit.SECONDS.sleep(restSeconds);
+            results.atRest(pool.memoryBytes());
+        }
+        interleave(alone.stream().filter(LoadCase::fresh).toList(), rounds);
+        // An idle cluster takes too much of the machine to stay up beside another.
+        List<LoadCase> clustered =
+                loads.stream().filter(load -> load.section() == Section.CLUSTER).toList();
+        for (Broker broker : pool.brokers()) {
+            pool.close();
+            for (int round = 1; round <= rounds; round++) {
+                for (LoadCase load : clustered) {
+                    measureManaged(load, broker, round);
                 }
             }
         }
         return results;
     }
 
-    private Outcome measureManaged(LoadCase load, String name, int round)
+    private void interleave(List<LoadCase> loads, int rounds) throws InterruptedException {
+        for (int round = 1; round <= rounds; round++) {
+            for (LoadCase load : loads) {
+                for (Broker broker : pool.brokers()) {
+                    measureManaged(load, broker, round);
+                }
+                for (ExternalBroker broker : given) {
+                    add(load, measureExternal(load, broker, round));
+                }
+            }
+        }
+    }
+
+    private void measureManaged(LoadCase load, Broker broker, int round)
             throws InterruptedException {
+        if (!broker.takes(load)) {
+            return;
+        }
         try {
-            Target target = pool.target(name, load.fresh());
-            return measure(load, target, round);
+            add(load, measure(broker.share(load), pool.target(broker, load), round));
         } catch (CompareException e) {
-            String cause = pool.alive(name) ? "" : "the broker has ended: ";
-            return Outcome.failed(load.name(), name, round, cause + e.getMessage());
+            String cause = pool.alive(broker.name()) ? "" : "the broker has ended: ";
+            add(load, Outcome.failed(load.name(), broker.name(), round, cause + e.getMessage()));
         }
     }
 
@@ -66,6 +92,9 @@ final class Comparison {
             throws CompareException, InterruptedException {
         Path json = raw.resolve(load.name() + "-" + target.name() + "-" + round + ".json");
         pool.awaitIdle(target.name());
+        if (round == 1 && !load.timed()) {
+            generator.warmUp(load, target, json);
+        }
         long othersBefore = pool.othersMicros(target.name());
         long began = System.nanoTime();
         RunReport report = generator.run(load, target, json);
@@ -86,7 +115,7 @@ final class Comparison {
             return 0;
         }
         try {
-            return ProcessUsage.of(List.of(target.pid().getAsLong())).residentBytes();
+            return ProcessUsage.of(target.pids()).residentBytes();
         } catch (IOException e) {
             throw new CompareException("the broker has ended after the run", e);
         }

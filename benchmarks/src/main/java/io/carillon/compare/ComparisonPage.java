@@ -33,13 +33,15 @@ record ComparisonPage(
         for (Section section : Section.values()) {
             appendSection(page, section.title(), tables.section(section));
         }
+        appendSection(
+                page, "Memory %d s after the loads".formatted(options.rest()), tables.atRest());
         appendSection(page, "What went wrong", tables.complaints());
         return page.append(idleCpuNote()).toString();
     }
 
     private String header() {
         return """
-        Measured %s: %d cores of %s, %s, %s. Medians of %s of %d s after %d s of load;
+        Measured %s: %d cores of %s, %s, %s. Medians of %s of %d s after %s;
         64 bytes, MQTT 3.1.1, up to %d messages of a publisher on their way.
         """
                 .formatted(
@@ -50,7 +52,9 @@ record ComparisonPage(
                         machine.jdk(),
                         options.rounds() == 1 ? "one round" : options.rounds() + " rounds",
                         options.seconds(),
-                        options.warmup(),
+                        options.steady() == 0
+                                ? options.warmup() + " s of load"
+                                : "the broker has stopped getting faster",
                         options.window);
     }
 

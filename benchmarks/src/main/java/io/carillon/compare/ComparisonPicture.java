@@ -26,14 +26,14 @@ final class ComparisonPicture {
     private final List<String> brokers;
     private final List<Shape> shapes = new ArrayList<>();
 
-    private ComparisonPicture(Results results) {
+    private ComparisonPicture(Results results, List<LoadCase> loads) {
         this.results = results;
-        this.brokers = results.brokers();
+        this.brokers = results.brokers(loads);
     }
 
     /** The chart of those loads; of each its first figure. */
     static Drawing of(Results results, List<LoadCase> loads, String subtitle) {
-        return new ComparisonPicture(results).draw(loads, subtitle);
+        return new ComparisonPicture(results, loads).draw(loads, subtitle);
     }
 
     private Drawing draw(List<LoadCase> loads, String subtitle) {

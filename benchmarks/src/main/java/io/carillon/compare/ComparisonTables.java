@@ -22,7 +22,7 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
         List<String> head = new ArrayList<>(List.of("msg/s / CPU µs"));
         shown.forEach(load -> head.add(load.title()));
         MarkdownTable table = new MarkdownTable(1, head.toArray(String[]::new));
-        for (String broker : results.brokers()) {
+        for (String broker : results.brokers(shown)) {
             List<String> cells = new ArrayList<>(List.of(broker));
             for (LoadCase load : shown) {
                 cells.add(pair(load, broker));
@@ -52,7 +52,7 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
         boolean any = false;
         for (LoadCase load : loads) {
             for (Figure figure : load.figures()) {
-                for (String broker : results.brokers()) {
+                for (String broker : results.brokers(List.of(load))) {
                     if (load.section() == section) {
                         table.row(row(load, figure, broker));
                         any = true;
@@ -61,6 +61,14 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
             }
         }
         return any ? table.text() : "";
+    }
+
+    /** Resident memory some time after all loads; empty if it was not read. */
+    String atRest() {
+        MarkdownTable table = new MarkdownTable(1, "broker", "MiB");
+        results.atRest()
+                .forEach((broker, bytes) -> table.row(List.of(broker, Numbers.brief(bytes / MIB))));
+        return results.atRest().isEmpty() ? "" : table.text();
     }
 
     /** Faults and failures, a line each; empty if there are none. */

@@ -6,15 +6,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * The load generator, started anew for each run.
  *
  * @param folder in which it is started, on the disk that the brokers write to
+ * @param steady the most seconds that the warm-up is prolonged by
  */
-record Generator(Path program, Path folder, int seconds, int warmup) {
+record Generator(Path program, Path folder, int seconds, int warmup, int steady) {
     /** For what a run does besides warm-up and measurement: connecting, settling, draining. */
     private static final int MORE_SECONDS = 180;
+
+    private static final double GAIN_MIN = 0.15;
 
     private static final int FAULTS_FOUND = 1;
 
@@ -35,7 +39,8 @@ record Generator(Path program, Path folder, int seconds, int warmup) {
                             .redirectErrorStream(true)
                             .redirectOutput(log.toFile())
                             .start();
-            boolean ended = process.waitFor(seconds + warmup + MORE_SECONDS, TimeUnit.SECONDS);
+            boolean ended =
+                    process.waitFor(seconds + warmup + steady + MORE_SECONDS, TimeUnit.SECONDS);
             process.destroyForcibly();
             if (!ended) {
                 throw new CompareException("did not end in time");
@@ -46,6 +51,22 @@ record Generator(Path program, Path folder, int seconds, int warmup) {
             return RunReport.read(json);
         } catch (IOException e) {
             throw new CompareException("the load generator cannot be run: " + e.getMessage(), e);
+        }
+    }
+
+    /** Repeats a load that is counted for as long as the broker gets faster by it. */
+    void warmUp(LoadCase load, Target target, Path json)
+            throws CompareException, InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(steady);
+        Figure figure = load.figures().getFirst();
+        double best = 0;
+        while (target.hasCompiler() && System.nanoTime() < end) {
+            RunReport report = run(load, target, json);
+            double rate = report.number(figure.rateKey()).orElse(0);
+            if (rate <= best * (1 + GAIN_MIN)) {
+                return;
+            }
+            best = rate;
         }
     }
 
@@ -62,10 +83,19 @@ record Generator(Path program, Path folder, int seconds, int warmup) {
             command.addAll(List.of("--seconds", Integer.toString(seconds)));
         }
         if (load.timed() && !load.words().getFirst().equals("idle")) {
-            command.addAll(List.of("--warmup", Integer.toString(warmup)));
+            command.addAll(
+                    List.of(
+                            "--warmup",
+                            Integer.toString(warmup),
+                            "--steady",
+                            Integer.toString(steady)));
         }
-        command.addAll(List.of("--address", target.address(port), "--json", json.toString()));
-        target.pid().ifPresent(pid -> command.addAll(List.of("--broker-pid", pid + "")));
+        command.addAll(List.of("--address", target.addresses(port), "--json", json.toString()));
+        if (!target.pids().isEmpty()) {
+            command.add("--broker-pid");
+            command.add(
+                    target.pids().stream().map(String::valueOf).collect(Collectors.joining(",")));
+        }
         return command;
     }
 

@@ -11,6 +11,45 @@ import java.util.concurrent.CompletableFuture;
  * HiveMQ by name, so that this project builds without it.
  */
 public final class HiveMqMain {
+    /** The file config.xml of HiveMQ; the ports are filled in. */
+    static final String CONFIGURATION =
+            """
+            <?xml version="1.0"?>
+            <hivemq>
+              <listeners>
+                <tcp-listener>
+                  <port>PORT</port>
+                  <bind-address>127.0.0.1</bind-address>
+                </tcp-listener>
+                <tls-tcp-listener>
+                  <port>TLS_PORT</port>
+                  <bind-address>127.0.0.1</bind-address>
+                  <tls>
+                    <keystore>
+                      <path>server.p12</path>
+                      <password>comparison</password>
+                      <private-key-password>comparison</private-key-password>
+                    </keystore>
+                  </tls>
+                </tls-tcp-listener>
+              </listeners>
+              <mqtt>
+                <queued-messages>
+                  <max-queue-size>100000000</max-queue-size>
+                </queued-messages>
+                <receive-maximum>
+                  <server-receive-maximum>65535</server-receive-maximum>
+                </receive-maximum>
+              </mqtt>
+              <persistence>
+                <mode>in-memory</mode>
+              </persistence>
+              <anonymous-usage-statistics>
+                <enabled>false</enabled>
+              </anonymous-usage-statistics>
+            </hivemq>
+            """;
+
     private static final String BUILDER = "com.hivemq.embedded.EmbeddedHiveMQBuilder";
     private static final String BROKER = "com.hivemq.embedded.EmbeddedHiveMQ";
 

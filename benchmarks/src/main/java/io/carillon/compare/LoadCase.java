@@ -1,5 +1,6 @@
 package io.carillon.compare;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -59,6 +60,20 @@ record LoadCase(
 
     LoadCase overTls(String newName, String newTitle, Section newSection) {
         return new LoadCase(newName, newTitle, newSection, words, figures, timed, true, fresh);
+    }
+
+    LoadCase acrossNodes(String newName) {
+        List<String> apart = new ArrayList<>(words);
+        apart.add("--apart");
+        return new LoadCase(newName, title, Section.CLUSTER, apart, figures, timed, tls, fresh);
+    }
+
+    /** One that is counted, with that part of its messages. */
+    LoadCase shortened(int part) {
+        List<String> fewer = new ArrayList<>(words);
+        int at = fewer.indexOf("--count") + 1;
+        fewer.set(at, Integer.toString(Math.ceilDiv(Integer.parseInt(fewer.get(at)), part)));
+        return new LoadCase(name, title, section, fewer, figures, timed, tls, fresh);
     }
 
     LoadCase onFreshBroker() {

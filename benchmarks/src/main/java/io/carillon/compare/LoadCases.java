@@ -67,6 +67,7 @@ final class LoadCases {
         List<LoadCase> loads = new ArrayList<>(messages());
         loads.addAll(durable());
         loads.addAll(connections());
+        loads.addAll(cluster());
         return loads;
     }
 
@@ -90,6 +91,11 @@ final class LoadCases {
                         "shared-q1",
                         "$share q1",
                         "shared --publishers 20 --members 20 --qos 1" + closed),
+                online(
+                        "shared-4-q1",
+                        "$share 200→4 q1",
+                        "shared --publishers 200 --members 4 --qos 1 --payload 64 --window "
+                                + Math.ceilDiv(window, 5)),
                 online(
                         "wildcards-q0",
                         "20k filters q0",
@@ -121,13 +127,13 @@ final class LoadCases {
                         "offline-single",
                         "one publisher, one message in flight, q1",
                         "offline --pairs 1 --payload 64 --qos 1 --window 1 --disk . --count "
-                                + 20_000 / part,
+                                + 5_000 / part,
                         Figure.ENQUEUED),
                 LoadCase.counted(
                         "retained",
                         "retained, q1",
                         "retained --publishers 20 --payload 64 --window 1000 --count "
-                                + 10_000 / part,
+                                + 25_000 / part,
                         Figure.SET,
                         Figure.GOT));
     }
@@ -146,6 +152,20 @@ final class LoadCases {
                                 "idle --sources 20 --connections " + idle,
                                 Figure.OPENED)
                         .onFreshBroker());
+    }
+
+    private List<LoadCase> cluster() {
+        String pairs = "pairs --pairs 20 --payload 64 --window " + window + " --qos ";
+        return List.of(
+                online("pairs-q1", "pairs q1", pairs + 1).acrossNodes("across-q1"),
+                online("pairs-q0", "pairs q0", pairs + 0).acrossNodes("across-q0"),
+                LoadCase.counted(
+                                "offline-q1",
+                                "stored on two disks of three, q1",
+                                "offline --pairs 20 --payload 64 --qos 1 --window 1000 --count "
+                                        + (quick ? 1_000 : 15_000),
+                                Figure.ENQUEUED)
+                        .acrossNodes("across-offline"));
     }
 
     private static LoadCase online(String name, String title, String words) {

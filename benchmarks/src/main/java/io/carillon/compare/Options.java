@@ -2,7 +2,9 @@ package io.carillon.compare;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,18 @@ final class Options {
     private @Nullable Integer warmup;
 
     @Option(
+            names = "--steady",
+            paramLabel = "SECONDS",
+            description = "at most so much more load, until the broker gets no faster (60)")
+    private @Nullable Integer steady;
+
+    @Option(
+            names = "--rest",
+            paramLabel = "SECONDS",
+            description = "without load, before the memory at rest is read (60)")
+    private @Nullable Integer rest;
+
+    @Option(
             names = "--window",
             paramLabel = "MESSAGES",
             description = "in flight per publisher, in closed loop (${DEFAULT-VALUE})")
@@ -41,8 +55,20 @@ final class Options {
     @Option(
             names = "--brokers",
             paramLabel = "LIST",
-            description = "of carillon, mosquitto, flashmq, hivemq (those installed)")
+            description = "of carillon, artemis, flashmq, hivemq, mosquitto (those installed)")
     private @Nullable String brokers;
+
+    @Option(
+            names = "--program",
+            paramLabel = "BROKER=FILE",
+            description = "the program of mosquitto or flashmq, in place of the one on the PATH")
+    final Map<String, Path> programs = new LinkedHashMap<>();
+
+    @Option(
+            names = "--carillon",
+            paramLabel = "NAME=FILE[,KEY=VALUE]...",
+            description = "adds another build of Carillon by its bin/carillon, with more settings")
+    final Map<String, String> builds = new LinkedHashMap<>();
 
     @Option(
             names = "--hivemq",
@@ -72,6 +98,12 @@ final class Options {
         requireRange("--rounds", rounds(), 1, 99);
         requireRange("--seconds", seconds(), 1, 3_600);
         requireRange("--warmup", warmup(), 0, 3_600);
+        requireRange("--steady", steady(), 0, 3_600);
+        requireRange("--rest", rest(), 0, 3_600);
+        if (!Set.of("mosquitto", "flashmq").containsAll(programs.keySet())) {
+            throw new CompareException(
+                    "--program is for mosquitto and flashmq, not " + programs.keySet());
+        }
         requireRange("--window", window, 1, 65_535);
         for (String broker : external) {
             given.add(ExternalBroker.parse(broker));
@@ -88,6 +120,14 @@ final class Options {
 
     int warmup() {
         return Objects.requireNonNullElse(warmup, quick ? 2 : 5);
+    }
+
+    int steady() {
+        return Objects.requireNonNullElse(steady, quick ? 0 : 60);
+    }
+
+    int rest() {
+        return Objects.requireNonNullElse(rest, quick ? 0 : 60);
     }
 
     /** Names of loads or groups; empty for all. */

@@ -73,12 +73,13 @@ record ResultFiles(Path folder) {
         List<Map<String, Object>> medians = new ArrayList<>();
         for (LoadCase load : loads) {
             for (Figure figure : load.figures()) {
-                for (String broker : results.brokers()) {
+                for (String broker : results.brokers(List.of(load))) {
                     medians.add(median(results, load, figure, broker));
                 }
             }
         }
         json.put("medians", medians);
+        json.put("memoryBytesAtRest", results.atRest());
         json.put("runs", results.outcomes().stream().map(Outcome::json).toList());
         return json;
     }

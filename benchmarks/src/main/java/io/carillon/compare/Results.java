@@ -3,6 +3,7 @@ package io.carillon.compare;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,6 +13,31 @@ final class Results {
     static final String CARILLON = "carillon";
 
     private final List<Outcome> outcomes = new ArrayList<>();
+
+    /** The resident bytes of each broker some time after all loads. */
+    private Map<String, Long> atRest = Map.of();
+
+    void atRest(Map<String, Long> bytes) {
+        atRest = bytes;
+    }
+
+    Map<String, Long> atRest() {
+        return atRest;
+    }
+
+    /** Those that got one of the loads, in their order. */
+    List<String> brokers(List<LoadCase> loads) {
+        return brokers().stream()
+                .filter(
+                        broker ->
+                                loads.stream()
+                                        .anyMatch(
+                                                load ->
+                                                        outcomes(load.name(), broker)
+                                                                .findAny()
+                                                                .isPresent()))
+                .toList();
+    }
 
     void add(Outcome outcome) {
         outcomes.add(outcome);

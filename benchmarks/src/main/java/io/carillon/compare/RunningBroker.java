@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -18,17 +19,37 @@ record RunningBroker(Broker broker, Process process) implements AutoCloseable {
     private static final int LOG_LINES_SHOWN = 8;
 
     /**
-     * Starts it and waits until it accepts connections.
+     * Starts the nodes of a broker and waits until they accept connections.
      *
      * @throws CompareException if it ends or does not get ready; the message shows its last words
      */
-    static RunningBroker start(Broker broker) throws CompareException, InterruptedException {
-        RunningBroker running = new RunningBroker(broker, launch(broker));
+    static List<RunningBroker> start(List<Broker> nodes)
+            throws CompareException, InterruptedException {
+        List<RunningBroker> all = new ArrayList<>();
+        try {
+            for (Broker node : nodes) {
+                all.add(new RunningBroker(node, launch(node)));
+            }
+            for (RunningBroker each : all) {
+                each.awaitReady(nodes.size() > 1);
+            }
+            return all;
+        } catch (CompareException | InterruptedException e) {
+            all.forEach(RunningBroker::close);
+            throw e;
+        }
+    }
+
+    /** A node of a cluster listens before it serves. */
+    private void awaitReady(boolean inCluster) throws CompareException, InterruptedException {
+        Path log = broker.folder().resolve(LOG);
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
-        while (!accepts(broker.port())) {
-            boolean ended = running.process.waitFor(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        while (inCluster
+                ? lines(log).stream().noneMatch(line -> line.contains("carillon ready"))
+                : !accepts(broker.port())) {
+            boolean ended = process.waitFor(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
             if (ended || System.nanoTime() > end) {
-                running.close();
+                List<String> lines = lines(log);
                 throw new CompareException(
                         "%s %s:%n%s"
                                 .formatted(
@@ -36,10 +57,13 @@ record RunningBroker(Broker broker, Process process) implements AutoCloseable {
                                         ended
                                                 ? "ended before it was ready"
                                                 : "was not ready in " + START_SECONDS + " s",
-                                        lastOutput(broker.folder().resolve(LOG))));
+                                        String.join(
+                                                "\n",
+                                                lines.subList(
+                                                        Math.max(0, lines.size() - LOG_LINES_SHOWN),
+                                                        lines.size()))));
             }
         }
-        return running;
     }
 
     private static Process launch(Broker broker) throws CompareException {
@@ -85,13 +109,11 @@ record RunningBroker(Broker broker, Process process) implements AutoCloseable {
         }
     }
 
-    private static String lastOutput(Path log) {
+    private static List<String> lines(Path log) {
         try {
-            List<String> lines = Files.readAllLines(log);
-            return String.join(
-                    "\n", lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));
+            return Files.readAllLines(log);
         } catch (IOException e) {
-            return "(no log: " + e.getMessage() + ")";
+            return List.of("(no log: " + e.getMessage() + ")");
         }
     }
 }

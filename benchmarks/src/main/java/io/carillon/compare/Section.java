@@ -6,7 +6,8 @@ enum Section {
     LATENCY("Latency at a fixed rate"),
     DURABLE("Messages on disk"),
     CONNECTIONS("Connections"),
-    TLS("The same over TLS");
+    TLS("The same over TLS"),
+    CLUSTER("Three nodes, each publisher at another one than its subscriber");
 
     private final String title;
 

@@ -31,6 +31,10 @@ final class CompareIT {
                                 "1",
                                 "--warmup",
                                 "1",
+                                "--steady",
+                                "0",
+                                "--rest",
+                                "0",
                                 "--results",
                                 folder.resolve("results").toString())
                         .redirectErrorStream(true)

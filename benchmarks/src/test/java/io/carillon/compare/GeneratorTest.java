@@ -29,7 +29,7 @@ final class GeneratorTest {
         Target target = Target.of(new ExternalBroker("x", "h", 1, OptionalLong.of(7)));
 
         assertEquals(
-                "bench pairs --qos 1 --seconds 5 --warmup 2 --address h:1 --json j --broker-pid 7",
+                "bench pairs --qos 1 --seconds 5 --warmup 2 --steady 9 --address h:1 --json j --broker-pid 7",
                 String.join(" ", generator("bench").command(LOAD, target, Path.of("j"))));
     }
 
@@ -93,6 +93,6 @@ final class GeneratorTest {
     }
 
     private Generator generator(String program) {
-        return new Generator(Path.of(program), folder, 5, 2);
+        return new Generator(Path.of(program), folder, 5, 2, 9);
     }
 }

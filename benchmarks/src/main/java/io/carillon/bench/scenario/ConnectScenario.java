@@ -28,7 +28,7 @@ public final class ConnectScenario implements Scenario {
 
         ConnectStorms storms = new ConnectStorms(run);
         storms.onEach(ConnectStorm::start);
-        runPhase(run, storms, "warm-up", settings.warmupSeconds());
+        warmUp(run, storms);
         run.loops().onEach(loop -> loop.latency().clear());
         Handshakes before = Handshakes.now(run, storms);
         runPhase(run, storms, "measure", settings.seconds());
@@ -43,6 +43,16 @@ public final class ConnectScenario implements Scenario {
         Measurement.reportLatency(report, latency);
         reportFailures(run, report, storms.count());
         return report;
+    }
+
+    private static void warmUp(Run run, ConnectStorms storms) throws IOException {
+        Warmup warmup = new Warmup(run.settings().warmupSeconds(), run.settings().steadySeconds());
+        while (!warmup.isOver() && !run.interruption().interrupted()) {
+            Handshakes before = Handshakes.now(run, storms);
+            runPhase(run, storms, "warm-up", 1);
+            Handshakes step = Handshakes.now(run, storms).since(before);
+            warmup.second(step.measurement(), step.count().connected());
+        }
     }
 
     private static void runPhase(Run run, ConnectStorms storms, String phase, int seconds)

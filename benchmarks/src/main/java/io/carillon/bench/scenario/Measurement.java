@@ -1,5 +1,6 @@
 package io.carillon.bench.scenario;
 
+import io.carillon.bench.report.CompilerUsage;
 import io.carillon.bench.report.CounterSnapshot;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.ProcessUsage;
@@ -9,13 +10,19 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /** Counters and resource usage at one moment, or their difference between two. */
-record Measurement(long nanos, CounterSnapshot snapshot, ProcessUsage broker, long ownCpuNanos) {
+record Measurement(
+        long nanos,
+        CounterSnapshot snapshot,
+        ProcessUsage broker,
+        long compilerMicros,
+        long ownCpuNanos) {
     /** The state of things now. */
     static Measurement now(Run run) throws IOException {
         return new Measurement(
                 System.nanoTime(),
                 run.loops().snapshot(),
                 ProcessUsage.of(run.settings().brokerPids()),
+                CompilerUsage.cpuMicros(run.settings().brokerPids()),
                 OwnProcess.cpuNanos());
     }
 
@@ -24,6 +31,7 @@ record Measurement(long nanos, CounterSnapshot snapshot, ProcessUsage broker, lo
                 nanos - earlier.nanos,
                 snapshot.since(earlier.snapshot),
                 broker.since(earlier.broker),
+                compilerMicros - earlier.compilerMicros,
                 ownCpuNanos - earlier.ownCpuNanos);
     }
 
@@ -33,6 +41,10 @@ record Measurement(long nanos, CounterSnapshot snapshot, ProcessUsage broker, lo
 
     double perSecond(long messages) {
         return messages / seconds();
+    }
+
+    double compilerCores() {
+        return compilerMicros * 1_000.0 / nanos;
     }
 
     double brokerCores() {
@@ -55,7 +67,8 @@ record Measurement(long nanos, CounterSnapshot snapshot, ProcessUsage broker, lo
     /** The same with the time of the last delivery, if there was one. */
     Measurement atLastDelivery() {
         long then = snapshot.lastDeliveryNanos();
-        return new Measurement(then == 0 ? nanos : then, snapshot, broker, ownCpuNanos);
+        return new Measurement(
+                then == 0 ? nanos : then, snapshot, broker, compilerMicros, ownCpuNanos);
     }
 
     /** The broker's CPU time for each of so many messages, in microseconds. */

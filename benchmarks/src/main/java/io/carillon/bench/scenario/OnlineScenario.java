@@ -92,7 +92,7 @@ public final class OnlineScenario implements Scenario {
             throws IOException {
         Settings settings = run.settings();
         traffic.start(Publisher.NO_LIMIT);
-        progress.seconds("warm-up", settings.warmupSeconds());
+        progress.warmUp();
         run.loops().onEach(LoadLoop::clearTimes);
         Measurement begin = Measurement.now(run);
         progress.seconds("measure", settings.seconds());

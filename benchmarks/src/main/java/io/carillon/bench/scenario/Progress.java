@@ -38,6 +38,17 @@ final class Progress {
         }
     }
 
+    /** Waits until the broker is warm, or the run is interrupted. */
+    void warmUp() throws IOException {
+        Warmup warmup = new Warmup(run.settings().warmupSeconds(), run.settings().steadySeconds());
+        while (!warmup.isOver() && !run.interruption().interrupted()) {
+            Measurement before = last;
+            seconds("warm-up", 1);
+            Measurement step = last.since(before);
+            warmup.second(step, step.snapshot().delivered());
+        }
+    }
+
     /** Waits until everything is sent and acknowledged, or nothing moves any more. */
     void untilSent(String phase) throws IOException {
         until(phase, traffic::sent);

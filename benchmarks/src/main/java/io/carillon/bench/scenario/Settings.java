@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param window messages on their way per publisher
  * @param seconds how long to measure
  * @param count messages per publisher, or 0 to go by {@code seconds}
+ * @param steadySeconds the most that the warm-up is prolonged by
  * @param sessions of each topic of the offline scenario
  * @param rate messages per second of all publishers together; 0 for as many as the windows let
  * @param members of each shared group
@@ -39,6 +40,7 @@ public record Settings(
         int seconds,
         long count,
         int warmupSeconds,
+        int steadySeconds,
         int pairs,
         int sessions,
         int publishers,

@@ -7,47 +7,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** HiveMQ CE from Maven Central: a folder of jars that Maven fills once for each version. */
-record HiveMqLibrary(Path work, String version) {
-    /** The file config.xml of HiveMQ; the ports are filled in. */
-    static final String CONFIGURATION =
-            """
-            <?xml version="1.0"?>
-            <hivemq>
-              <listeners>
-                <tcp-listener>
-                  <port>PORT</port>
-                  <bind-address>127.0.0.1</bind-address>
-                </tcp-listener>
-                <tls-tcp-listener>
-                  <port>TLS_PORT</port>
-                  <bind-address>127.0.0.1</bind-address>
-                  <tls>
-                    <keystore>
-                      <path>server.p12</path>
-                      <password>comparison</password>
-                      <private-key-password>comparison</private-key-password>
-                    </keystore>
-                  </tls>
-                </tls-tcp-listener>
-              </listeners>
-              <mqtt>
-                <queued-messages>
-                  <max-queue-size>100000000</max-queue-size>
-                </queued-messages>
-                <receive-maximum>
-                  <server-receive-maximum>65535</server-receive-maximum>
-                </receive-maximum>
-              </mqtt>
-              <persistence>
-                <mode>in-memory</mode>
-              </persistence>
-              <anonymous-usage-statistics>
-                <enabled>false</enabled>
-              </anonymous-usage-statistics>
-            </hivemq>
-            """;
-
+/**
+ * A broker from Maven Central: a folder of jars that Maven fills once for each version.
+ *
+ * @param artifacts each {@code group:artifact}
+ */
+record MavenLibrary(Path work, String version, List<String> artifacts) {
     private static final int MAVEN_SECONDS = 600;
     private static final String COPY =
             "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
@@ -57,57 +22,66 @@ record HiveMqLibrary(Path work, String version) {
             <project xmlns="http://maven.apache.org/POM/4.0.0">
               <modelVersion>4.0.0</modelVersion>
               <groupId>io.carillon.compare</groupId>
-              <artifactId>hivemq</artifactId>
+              <artifactId>broker</artifactId>
               <version>1</version>
               <packaging>pom</packaging>
-              <dependencies>
-                <dependency>
-                  <groupId>com.hivemq</groupId>
-                  <artifactId>hivemq-community-edition-embedded</artifactId>
-                  <version>VERSION</version>
-                </dependency>
-              </dependencies>
+              <dependencies>%s</dependencies>
             </project>
             """;
+
+    private static final String DEPENDENCY =
+            "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
+
+    MavenLibrary(Path work, String version, String... artifacts) {
+        this(work, version, List.of(artifacts));
+    }
 
     /**
      * How it is started in its folder, on the Java that runs this.
      *
      * @throws CompareException if Maven cannot get it
      */
-    List<String> command() throws CompareException, InterruptedException {
-        Path folder = work.resolve("hivemq-" + version);
+    List<String> command(Class<?> main) throws CompareException, InterruptedException {
+        Path folder = work.resolve(artifacts.getFirst().replace(':', '-') + "-" + version);
         Path jars = folder.resolve("lib");
         Path complete = folder.resolve("complete");
         try {
             if (!Files.exists(complete)) {
                 Files.createDirectories(jars);
-                Files.writeString(folder.resolve("pom.xml"), POM.replace("VERSION", version));
+                Files.writeString(folder.resolve("pom.xml"), pom());
                 fetch(folder);
                 Files.createFile(complete);
             }
-            return command(jars);
+            return command(jars, main);
         } catch (IOException e) {
             throw new CompareException("the folder " + folder + " cannot be filled: " + e, e);
         }
     }
 
-    private static void fetch(Path folder) throws CompareException, InterruptedException {
+    private String pom() {
+        return POM.formatted(
+                artifacts.stream()
+                        .map(each -> each.split(":", 2))
+                        .map(parts -> DEPENDENCY.formatted(parts[0], parts[1], version))
+                        .collect(Collectors.joining()));
+    }
+
+    private void fetch(Path folder) throws CompareException, InterruptedException {
         Path maven =
                 Programs.find("mvn")
                         .orElseThrow(() -> new CompareException("it takes mvn to get it"));
-        System.err.println("compare: Maven gets HiveMQ CE, once");
+        System.err.println("compare: Maven gets " + artifacts.getFirst() + ", once");
         Programs.output(
                 folder,
                 MAVEN_SECONDS,
                 List.of(maven.toString(), "-B", "-q", COPY, "-DoutputDirectory=lib"));
     }
 
-    private static List<String> command(Path jars) throws IOException {
+    private static List<String> command(Path jars, Class<?> main) throws IOException {
         try (Stream<Path> files = Files.list(jars)) {
             String own = System.getProperty("java.class.path");
             String classPath = files.map(Path::toString).sorted().collect(Collectors.joining(":"));
-            // Of our own jars the one with the small main class; HiveMQ has another Netty.
+            // Of our own jars the one with the small main class; the broker has another Netty.
             String ours =
                     Stream.of(own.split(":"))
                             .filter(entry -> entry.contains("carillon-benchmarks"))
@@ -124,7 +98,7 @@ record HiveMqLibrary(Path work, String version) {
                     "--enable-native-access=ALL-UNNAMED",
                     "-cp",
                     ours + ":" + classPath,
-                    HiveMqMain.class.getName());
+                    main.getName());
         }
     }
 }
