@@ -143,7 +143,7 @@ final class BrokerSetups {
                 # Without storage_dir: sessions, queues and retained messages are in memory.
                 allow_anonymous true
                 log_level warning
-                log_file flashmq.log
+                log_file ./flashmq.log
                 max_qos_msg_pending_per_client 65535
                 max_qos_bytes_pending_per_client 268435456
                 client_max_write_buffer_size 67108864

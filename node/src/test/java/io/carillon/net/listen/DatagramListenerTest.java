@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.config.node.IoTransport;
 import io.carillon.net.listen.channel.ListenException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -22,7 +23,7 @@ final class DatagramListenerTest {
         String[] settings = ListenersUnderTest.listener("sensors", "mqttsn");
         try (ListenersUnderTest open =
                         nio
-                                ? ListenersUnderTest.openNio(settings)
+                                ? ListenersUnderTest.open(IoTransport.NIO, settings)
                                 : ListenersUnderTest.open(settings);
                 DatagramSocket client = new DatagramSocket()) {
             client.setSoTimeout(TIMEOUT_MILLIS);
@@ -52,7 +53,7 @@ final class DatagramListenerTest {
                             () -> {
                                 try (ListenersUnderTest open =
                                         nio
-                                                ? ListenersUnderTest.openNio(settings)
+                                                ? ListenersUnderTest.open(IoTransport.NIO, settings)
                                                 : ListenersUnderTest.open(settings)) {
                                     throw new AssertionError(open.address("sensors"));
                                 }
