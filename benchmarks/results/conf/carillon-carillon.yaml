@@ -4,18 +4,19 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:36465
+    bind: 127.0.0.1:35387
   tls:
     type: mqtts
-    bind: 127.0.0.1:46243
+    bind: 127.0.0.1:40801
     tls:
       certificate: server.pem
       privateKey: server.key
 http:
   bind: 127.0.0.1:0
+admin:
+  bind: 127.0.0.1:0
 mqtt:
   receiveMax: 65535
-  maxInflight: 65535
   outbound:
     maxBytes: 64MiB
   queue:

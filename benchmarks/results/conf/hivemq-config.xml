@@ -2,11 +2,11 @@
 <hivemq>
   <listeners>
     <tcp-listener>
-      <port>40407</port>
+      <port>41747</port>
       <bind-address>127.0.0.1</bind-address>
     </tcp-listener>
     <tls-tcp-listener>
-      <port>42309</port>
+      <port>46197</port>
       <bind-address>127.0.0.1</bind-address>
       <tls>
         <keystore>
