@@ -32,6 +32,7 @@
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
+    <kafka.version>4.4.0</kafka.version>
     <netty.version>4.2.21.Final</netty.version>
     <netty-tcnative.version>2.0.85.Final</netty-tcnative.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -288,6 +289,29 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>2.14.0</version>
+      </dependency>
+      <!-- The targets of sinks. -->
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+      </dependency>
+      <!-- Kafka's client reads OAuth tokens with it. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>2.21.7</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>42.7.15</version>
+      </dependency>
+      <!-- The driver's annotations, which only the compiler reads. -->
+      <dependency>
+        <groupId>org.checkerframework</groupId>
+        <artifactId>checker-qual</artifactId>
+        <version>4.3.1</version>
       </dependency>
       <!-- The admin's command line. -->
       <dependency>

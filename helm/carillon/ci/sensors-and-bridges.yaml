@@ -18,6 +18,12 @@ config:
       remotes: [mqtt.example.org:8883]
       topics: ['measured/# out 1 "" plant-7/']
       tls: {enabled: true}
+  sinks:
+    history:
+      topics: ['sensors/#']
+      postgres:
+        url: postgresql://carillon@postgres/iot
+        columns: {time: '${time}', celsius: '${payload.temperature}'}
 networkPolicy:
   clientsFrom:
     - ipBlock: {cidr: 10.0.0.0/8}

@@ -51,3 +51,25 @@ groups:
           runbook: >-
             Find the sessions whose clients are away for good and end them, or bound what they may keep: mqtt.queue,
             mqtt.sessionExpiryMax.
+
+      - alert: CarillonSinkBehind
+        expr: max by (job, sink) (carillon_sink_oldest_age_seconds) > 300
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Sink {{ $labels.sink }} does not pass messages on"
+          description: "Its oldest message has waited for {{ $value | humanizeDuration }}."
+          runbook: >-
+            carillonctl sink list says why: the target is away or too slow, or the sink is paused. Nothing is lost until its queue
+            is full; see carillon_sink_waiting_bytes and sinks.NAME.queue.
+
+      - alert: CarillonSinkMissesMessages
+        expr: sum by (job, sink) (increase(carillon_sink_dead_letters_total[10m]) + increase(carillon_sink_dropped_total[10m])) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Messages do not reach the target of sink {{ $labels.sink }}"
+          description: "{{ $value | humanize }} were refused for good, or dropped at a full queue, in ten minutes."
+          runbook: "carillonctl sink show tells which. The log, and the topic of sinks.NAME.deadLetters, have the target's reason."

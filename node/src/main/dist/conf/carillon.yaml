@@ -389,8 +389,100 @@ bridges:
       #privateKey: bridge.key
       # Password of the private key, if it is encrypted
       #privateKeyPassword: secret
-      # Whether that broker's certificate has to be for its address in remotes
+      # Whether that broker's certificate has to be for its configured address
       #verifyHost: true
+
+# Where messages are passed on to, by a name. Each has one of postgres, kafka and http.
+sinks:
+  #history:
+    # Topic filters of the messages that it passes on
+    #topics: sensors/#
+    # Whether a new filter begins with the messages that are retained
+    #retained: false
+    # Queues that share its topics and are passed on side by side; fixed at its first start
+    #parallel: 1
+    # At a full queue: slow (publishers are held back) or drop (the sink misses messages)
+    #whenFull: slow
+    #queue:
+      # Most messages that wait in each queue, on disk
+      #maxMessages: 10000000
+      # Most bytes that wait in each queue
+      #maxBytes: 1GiB
+    #batch:
+      # Most messages in one transaction or array
+      #maxMessages: 5000
+      # From so many bytes on it takes no more
+      #maxBytes: 1MiB
+      # How long a message waits for others to go with
+      #maxAge: 20ms
+    # Topic for messages that the target refuses for good; without it they are dropped
+    #deadLetters: sinks/history/refused
+    # Longest wait for an answer of the target
+    #timeout: 30s
+    # Longest time until it tries again; the first is a second
+    #maxRetryDelay: 30s
+    # User name at the target
+    #user: carillon
+    # Its password or token; better given by the environment
+    #password: secret
+    # File with it instead, read at each connection
+    #passwordFile: history-password
+    #tls:
+      # Whether it connects by TLS; false if absent
+      #enabled: true
+      # PEM file of who signs the target's certificate; without it those that Java knows
+      #ca: remote-ca.pem
+      # PEM file of the certificate by which this broker proves itself, with its chain
+      #certificate: sink.pem
+      # PEM file of that certificate's private key
+      #privateKey: sink.key
+      # Password of the private key, if it is encrypted
+      #privateKeyPassword: secret
+      # Whether the target's certificate has to be for its configured address
+      #verifyHost: true
+    #postgres:
+      # The database; options of PostgreSQL's JDBC driver may follow a ?
+      #url: postgresql://carillon@localhost:5432/iot
+      # The table; without columns it is made if it isn't there
+      #table: mqtt_messages
+      # Templates by the columns of a table of yours
+      #columns: time=${time}, celsius=${payload.temperature}
+  #stream:
+    #topics: sensors/#
+    #kafka:
+      # HOST:PORT of some of Kafka's brokers
+      #servers: kafka-1:9092, kafka-2:9092
+      # Template of a record's topic
+      #topic: mqtt
+      # Template of its key, which chooses the partition
+      #key: '${topic}'
+      # Template of its value
+      #value: '${payload}'
+      # Templates of its headers, by name
+      #headers: client=${client}
+      # Compression: none, lz4, zstd, gzip or snappy
+      #compression: none
+      # Log-in with user and password: none, plain, scram-sha-256, scram-sha-512 or oauthbearer
+      #sasl: none
+      # For oauthbearer: gives tokens for user and password as client id and secret
+      #tokenUrl: https://login.example.org/token
+      # Compacted topic that says how far each queue was passed on; made if it isn't there
+      #positionsTopic: carillon-positions
+      # Settings of Kafka's producer, by name
+      #properties: max.request.size=16777216
+  #service:
+    #topics: sensors/#
+    #http:
+      # Where messages are posted
+      #url: https://example.org/mqtt
+      # Whether a request has a JSON array of messages instead of one
+      #array: false
+      # Template of the body, or of each element; without it the payload, or all fields
+      #body: '{"celsius": ${payload.temperature}}'
+      # Templates of more headers, by name
+      #headers: X-Device=${client}
+      # Carries a password that has no user: this one as a bearer token, any other as it is
+      #tokenHeader: Authorization
 
 # The admin API, for carillonctl and others.
 admin:

@@ -91,3 +91,24 @@ rows:
         help: How many run.
         query: carillon_store_compactions{$on}
         legend: "{{node}}"
+  - title: Sinks
+    panels:
+      - timeseries: Passed on
+        help: Messages a second that the target of each sink has taken.
+        queries:
+          "{{sink}}": sum by (sink) (rate(carillon_sink_passed_total{$on}[$__rate_interval])) or on () vector(0)
+      - timeseries: Waiting for targets
+        help: Messages in the queues of each sink.
+        queries:
+          "{{sink}}": sum by (sink) (carillon_sink_waiting_messages{$on}) or on () vector(0)
+      - timeseries: Oldest waiting message
+        help: How far each sink is behind.
+        unit: s
+        queries:
+          "{{sink}}": max by (sink) (carillon_sink_oldest_age_seconds{$on}) or on () vector(0)
+      - timeseries: Trouble of sinks
+        help: Failed tries, messages that a target refuses for good, and those dropped at a full queue, each a second.
+        queries:
+          "{{sink}} retries": sum by (sink) (rate(carillon_sink_retries_total{$on}[$__rate_interval])) or on () vector(0)
+          "{{sink}} dead letters": sum by (sink) (rate(carillon_sink_dead_letters_total{$on}[$__rate_interval])) or on () vector(0)
+          "{{sink}} dropped": sum by (sink) (rate(carillon_sink_dropped_total{$on}[$__rate_interval])) or on () vector(0)

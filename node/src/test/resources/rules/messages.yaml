@@ -75,3 +75,24 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonQueuesGrow", alertstate="firing", node="a", severity="warning"}', value: 1}
+
+  - name: a sink that falls behind, and one whose target refuses messages
+    interval: 1m
+    input_series:
+      - series: carillon_sink_oldest_age_seconds{job="c", node="a", sink="behind"}
+        values: 0+60x20
+      - series: carillon_sink_oldest_age_seconds{job="c", node="a", sink="refusing"}
+        values: 1x20
+      - series: carillon_sink_dead_letters_total{job="c", node="a", sink="refusing"}
+        values: 0x10 1x10
+      - series: carillon_sink_dropped_total{job="c", node="a", sink="refusing"}
+        values: 0x20
+    promql_expr_test:
+      - eval_time: 8m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 15m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonSinkBehind", alertstate="firing", job="c", sink="behind", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonSinkMissesMessages", alertstate="firing", job="c", sink="refusing", severity="warning"}', value: 1}

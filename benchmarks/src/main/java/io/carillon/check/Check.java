@@ -11,6 +11,7 @@ import io.carillon.check.load.Drain;
 import io.carillon.check.load.Load;
 import io.carillon.check.load.LoadContext;
 import io.carillon.check.load.RetainedProbe;
+import io.carillon.check.load.SinkService;
 import io.carillon.check.nemesis.CommandTarget;
 import io.carillon.check.nemesis.ExternalFaults;
 import io.carillon.check.nemesis.FaultKind.Requirement;
@@ -54,6 +55,8 @@ final class Check {
 
     /** Those that this program has started; null if it took others. */
     private @Nullable Nodes own;
+
+    private @Nullable SinkService sink;
 
     /** Tells this run's topics from those that are on a broker already. */
     private final String run =
@@ -106,6 +109,10 @@ final class Check {
         Path folder = options.work.resolve("nodes");
         // In a network of their own the clients come from another host.
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
+        if (options.sink) {
+            sink = new SinkService(lan == null ? "127.0.0.1" : lan.ownAddress(), run);
+            settings.addAll(sink.settings());
+        }
         settings.addAll(options.settings);
         NodeSpec spec =
                 new NodeSpec(
@@ -114,7 +121,8 @@ final class Check {
                         options.enabled.contains(Requirement.DISKS),
                         options.enabled.contains(Requirement.CLOCKS),
                         settings);
-        try (Nodes nodes = Nodes.of(spec, hosts.subList(0, options.nodes))) {
+        try (SinkService _ = sink;
+                Nodes nodes = Nodes.of(spec, hosts.subList(0, options.nodes))) {
             log("starts " + nodes);
             nodes.start();
             own = nodes;
@@ -140,6 +148,9 @@ final class Check {
             if (usage != null) {
                 usage.recordBaseline();
             }
+            if (sink != null) {
+                sink.open(context);
+            }
             Load load = new Load(context, plans, options.seed);
             if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new CompareException(
@@ -161,6 +172,9 @@ final class Check {
             }
             if (!RetainedProbe.queryAllNodes(context, plans, settleMillis)) {
                 log("not all nodes tell their retained messages");
+            }
+            if (sink != null) {
+                sink.settle(settleMillis);
             }
             load.end();
             if (usage != null) {

@@ -94,6 +94,9 @@ final class CheckOptions {
     @Option(names = "--no-shared", description = "the brokers have no shared subscriptions")
     boolean noShared;
 
+    @Option(names = "--sink", description = "gives nodes a sink to a web service of this program")
+    boolean sink;
+
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "configures nodes; repeatable")
     List<String> settings = new ArrayList<>();
 
@@ -177,6 +180,7 @@ final class CheckOptions {
         require(
                 faultsFrom.isEmpty() || !ownsBrokers,
                 "--faults-from takes --brokers that this program does not disturb itself");
+        require(!sink || brokers.isEmpty(), "--sink is for nodes that this program starts itself");
         require(
                 picture.isEmpty() || Drawing.canWrite(picture),
                 "--picture takes a name that ends with .svg or .png");

@@ -17,21 +17,6 @@ record MavenLibrary(Path work, String version, List<String> artifacts) {
     private static final String COPY =
             "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
 
-    private static final String POM =
-            """
-            <project xmlns="http://maven.apache.org/POM/4.0.0">
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>io.carillon.compare</groupId>
-              <artifactId>broker</artifactId>
-              <version>1</version>
-              <packaging>pom</packaging>
-              <dependencies>%s</dependencies>
-            </project>
-            """;
-
-    private static final String DEPENDENCY =
-            "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>";
-
     MavenLibrary(Path work, String version, String... artifacts) {
         this(work, version, List.of(artifacts));
     }
@@ -59,11 +44,23 @@ record MavenLibrary(Path work, String version, List<String> artifacts) {
     }
 
     private String pom() {
-        return POM.formatted(
-                artifacts.stream()
-                        .map(each -> each.split(":", 2))
-                        .map(parts -> DEPENDENCY.formatted(parts[0], parts[1], version))
-                        .collect(Collectors.joining()));
+        return """
+            <project xmlns="http://maven.apache.org/POM/4.0.0">
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>io.carillon.compare</groupId>
+              <artifactId>broker</artifactId>
+              <version>1</version>
+              <packaging>pom</packaging>
+              <dependencies>%s</dependencies>
+            </project>
+            """
+                .formatted(artifacts.stream().map(this::dependency).collect(Collectors.joining()));
+    }
+
+    private String dependency(String artifact) {
+        String[] parts = artifact.split(":", 2);
+        return "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>"
+                .formatted(parts[0], parts[1], version);
     }
 
     private void fetch(Path folder) throws CompareException, InterruptedException {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Finds and runs other programs on this machine. */
-final class Programs {
+public final class Programs {
     private Programs() {}
 
     /** A program on the PATH, or where Debian puts servers. */
@@ -28,7 +28,7 @@ final class Programs {
      *
      * @throws CompareException if it fails or takes longer; the message shows what it printed
      */
-    static String output(Path folder, int timeoutSeconds, List<String> command)
+    public static String output(Path folder, int timeoutSeconds, List<String> command)
             throws CompareException, InterruptedException {
         try {
             Path file = Files.createTempFile(folder, "output", ".txt");

@@ -100,6 +100,11 @@ public final class Lan implements AutoCloseable {
         return List.copyOf(hosts);
     }
 
+    /** Where the hosts reach this machine. */
+    public String ownAddress() {
+        return subnet + OWN_NUMBER;
+    }
+
     /** From now on packets are lost there and nowhere else. */
     public void dropPackets(List<Loss> losses) throws CompareException, InterruptedException {
         for (int host = 0; host < hosts.size(); host++) {

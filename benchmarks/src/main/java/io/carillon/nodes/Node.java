@@ -68,6 +68,10 @@ public final class Node implements AutoCloseable {
         return host.address() + ":" + MQTT_PORT;
     }
 
+    public String admin() {
+        return host.loopback() + ":" + ADMIN_PORT;
+    }
+
     public long pid() {
         return program.pid();
     }
@@ -84,7 +88,7 @@ public final class Node implements AutoCloseable {
         all.add("node.dataDir=" + data());
         all.add("listeners.tcp.bind=" + hostAndPort());
         all.add("http.bind=" + status.hostAndPort());
-        all.add("admin.bind=" + host.loopback() + ":" + ADMIN_PORT);
+        all.add("admin.bind=" + admin());
         all.forEach(setting -> command.addAll(List.of("--set", setting)));
         try {
             Files.createDirectories(folder);

@@ -27,6 +27,7 @@ public final class Answers {
     private final AccessRules accessRules;
     private final BanAnswers bans;
     private final BridgeAnswers bridges;
+    private final SinkAnswers sinks;
 
     public Answers(
             NodeFacts facts,
@@ -38,7 +39,8 @@ public final class Answers {
             UserAnswers users,
             AccessRules accessRules,
             BanAnswers bans,
-            BridgeAnswers bridges) {
+            BridgeAnswers bridges,
+            SinkAnswers sinks) {
         this.facts = facts;
         this.steering = steering;
         this.maintenance = maintenance;
@@ -49,6 +51,7 @@ public final class Answers {
         this.accessRules = accessRules;
         this.bans = bans;
         this.bridges = bridges;
+        this.sinks = sinks;
     }
 
     /** Answers another node. */
@@ -130,6 +133,17 @@ public final class Answers {
             case LIST_BANS -> answer.setBans(bans.list(question.getListBans())).build();
             case TAKE_BAN -> done(() -> bans.take(question.getTakeBan()));
             case LIST_BRIDGES -> answer.setBridges(bridges.list()).build();
+            case LIST_SINKS -> answer.setSinks(sinks.list()).build();
+            case PAUSE_SINK ->
+                    answer.setSinkQueues(sinks.pause(question.getPauseSink().getName(), true))
+                            .build();
+            case RESUME_SINK ->
+                    answer.setSinkQueues(sinks.pause(question.getResumeSink().getName(), false))
+                            .build();
+            case TEST_SINK -> answer.setSinkTested(sinks.test(question.getTestSink())).build();
+            case GET_SINK_SCHEMA ->
+                    answer.setSinkSchema(sinks.schema(question.getGetSinkSchema().getName()))
+                            .build();
             case QUESTION_NOT_SET ->
                     throw new Refused(
                             Code.UNIMPLEMENTED,

@@ -4,6 +4,7 @@ import io.carillon.config.schema.BindAddress;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.remote.BackOff;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

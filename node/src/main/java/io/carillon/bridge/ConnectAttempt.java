@@ -1,11 +1,10 @@
 package io.carillon.bridge;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.config.bridge.BridgeRemoteConfig;
-import io.carillon.config.bridge.BridgeTlsConfig;
+import io.carillon.config.remote.RemoteTlsConfig;
 import io.carillon.config.schema.BindAddress;
 import io.carillon.pem.CertificateFile;
-import io.carillon.pem.TlsIdentity;
+import io.carillon.remote.RemoteFiles;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
@@ -15,8 +14,6 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +42,7 @@ record ConnectAttempt(
             throw new IOException("the host " + remote.host() + " has no address");
         }
         Optional<Path> file = config.passwordFile();
-        byte[] password = file.isPresent() ? secret(file.get()) : null;
+        byte[] password = file.isPresent() ? RemoteFiles.secret(file.get()) : null;
         return new ConnectAttempt(
                 remote,
                 address,
@@ -53,18 +50,7 @@ record ConnectAttempt(
                 config.tls().isPresent() ? context(config.tls().get()) : null);
     }
 
-    /** What a file holds, without the end of its line. */
-    private static byte[] secret(Path file) throws IOException {
-        try {
-            return TextFile.secret(Files.readAllBytes(file));
-        } catch (CharacterCodingException e) {
-            throw new IOException("the password file " + file + " " + e.getMessage(), e);
-        } catch (IOException e) {
-            throw new IOException("the password file " + file + " can't be read: " + e, e);
-        }
-    }
-
-    private static SslContext context(BridgeTlsConfig config) throws IOException {
+    private static SslContext context(RemoteTlsConfig config) throws IOException {
         SslContextBuilder builder =
                 SslContextBuilder.forClient()
                         .sslProvider(
@@ -76,14 +62,7 @@ record ConnectAttempt(
         if (config.ca().isPresent()) {
             builder.trustManager(CertificateFile.read(config.ca().get()));
         }
-        if (config.certificate().isPresent() && config.privateKey().isPresent()) {
-            TlsIdentity own =
-                    TlsIdentity.read(
-                            config.certificate().get(),
-                            config.privateKey().get(),
-                            config.privateKeyPassword());
-            builder.keyManager(own.key(), own.chain());
-        }
+        RemoteFiles.identity(config).ifPresent(own -> builder.keyManager(own.key(), own.chain()));
         try {
             return builder.build();
         } catch (IllegalArgumentException e) {

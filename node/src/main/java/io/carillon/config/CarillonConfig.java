@@ -30,6 +30,8 @@ import io.carillon.config.schema.KeyTable;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Values;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.config.sink.SinkKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,6 +49,7 @@ import java.util.TreeMap;
  * @param addresses where the nodes of a cluster reach this one
  * @param clusterTls of the links between nodes; empty for plain connections
  * @param bridges by name; mostly none
+ * @param sinks by name; mostly none
  * @param memory what the process has of it, and for what
  */
 public record CarillonConfig(
@@ -58,6 +61,7 @@ public record CarillonConfig(
         DiscoveryConfig discovery,
         Optional<PeerTlsConfig> clusterTls,
         Map<String, BridgeConfig> bridges,
+        Map<String, SinkConfig> sinks,
         AdminConfig admin,
         LogConfig log,
         MemoryBudget memory) {
@@ -97,6 +101,7 @@ public record CarillonConfig(
                                     DiscoveryKeys.KEYS,
                                     PeerTlsConfig.KEYS),
                             BridgeKeys.SECTION,
+                            SinkKeys.SECTION,
                             Section.of(
                                     "admin",
                                     "The admin API, for carillonctl and others.",
@@ -128,6 +133,7 @@ public record CarillonConfig(
                 DiscoveryKeys.from(values),
                 PeerTlsConfig.from(values),
                 BridgeKeys.from(values, problems),
+                SinkKeys.from(values, problems),
                 AdminConfig.from(values, problems),
                 LogConfig.from(values),
                 memory.withStore(

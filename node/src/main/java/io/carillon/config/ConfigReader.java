@@ -4,6 +4,7 @@ import io.carillon.api.text.TextFile;
 import io.carillon.config.node.LogConfig;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
+import io.carillon.config.schema.Mapping;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Setting;
@@ -66,7 +67,8 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         Problems problems = new Problems();
         Values values = new Values();
         // Each source wins over those before it.
-        put(YamlSource.read(fileName, fileText, problems), values, problems);
+        List<Setting> file = YamlSource.read(fileName, fileText, problems);
+        put(Mapping.gather(file, CarillonConfig.KEYS, problems), values, problems);
         putAllButFile(sets, values, problems);
         Fallbacks.fill(values, hostName, memory);
         CarillonConfig config = CarillonConfig.from(values, memory, problems);

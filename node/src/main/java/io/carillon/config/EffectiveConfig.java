@@ -7,6 +7,8 @@ import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Values;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.config.sink.SinkKeys;
 
 /** A configuration together with the settings that it was built of, which know their origins. */
 public final class EffectiveConfig {
@@ -45,6 +47,13 @@ public final class EffectiveConfig {
         for (String bridge : config.bridges().keySet()) {
             for (Key<?> key : BridgeKeys.SECTION.keys()) {
                 entry(yaml, key, key.path(bridge));
+            }
+        }
+        for (SinkConfig sink : config.sinks().values()) {
+            for (Key<?> key : SinkKeys.SECTION.keys()) {
+                if (SinkKeys.applies(key, sink)) {
+                    entry(yaml, key, key.path(sink.name()));
+                }
             }
         }
         yaml.comment(0, "memory: " + config.memory().describe());

@@ -8,6 +8,7 @@ import io.carillon.config.listener.ProxyKeys;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Section;
+import io.carillon.config.sink.SinkKeys;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -55,8 +56,32 @@ final class ReferenceFile {
                     entry(yaml, key, key.path("plant"), key.example(), Style.NAME_COMMENTED, true);
                 }
             }
+            if (section.equals(SinkKeys.SECTION)) {
+                sinks(yaml);
+            }
         }
         return HEAD + yaml;
+    }
+
+    /** One for each target; the first has the keys that all may have. */
+    private static void sinks(YamlWriter yaml) {
+        for (Key<?> key : SinkKeys.SECTION.keys()) {
+            String name =
+                    key.path().contains(".kafka.")
+                            ? "stream"
+                            : key.path().contains(".http.") ? "service" : "history";
+            if (key.path().endsWith(".kafka.servers") || key.path().endsWith(".http.url")) {
+                Key<?> topics = SinkKeys.SECTION.keys().getFirst();
+                entry(
+                        yaml,
+                        topics,
+                        topics.path(name),
+                        topics.example(),
+                        Style.NAME_COMMENTED,
+                        false);
+            }
+            entry(yaml, key, key.path(name), key.example(), Style.NAME_COMMENTED, true);
+        }
     }
 
     /** The two standard listeners, two for the keys that they lack, and one for sensors. */

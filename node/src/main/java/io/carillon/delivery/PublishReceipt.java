@@ -32,7 +32,7 @@ public final class PublishReceipt implements Receipt {
     @Override
     public void done(ReasonCode shareOutcome) {
         if (shareOutcome.isError()) {
-            outcome = shareOutcome;
+            fail(shareOutcome);
         }
         close();
     }
@@ -40,6 +40,13 @@ public final class PublishReceipt implements Receipt {
     @Override
     public boolean isCurrent() {
         return whole.isCurrent();
+    }
+
+    /** A full queue is the mildest error: MQTT 3.x acknowledges such a message. */
+    private synchronized void fail(ReasonCode error) {
+        if (error != ReasonCode.QUOTA_EXCEEDED || !outcome.isError()) {
+            outcome = error;
+        }
     }
 
     private void close() {

@@ -78,6 +78,9 @@ public final class Logging implements AutoCloseable {
         Level hazelcast = level.isGreaterOrEqual(Level.INFO) ? Level.WARN : Level.INFO;
         context.getLogger("com.hazelcast").setLevel(atLeast(hazelcast, level));
         context.getLogger("io.microraft").setLevel(Level.ERROR);
+        // A sink says once why its target does not answer; Kafka's clients would at each try.
+        context.getLogger("org.apache.kafka")
+                .setLevel(level.isGreaterOrEqual(Level.INFO) ? Level.OFF : Level.WARN);
         // The other had taken over already.
         context.getLogger("io.microraft.impl.task.TransferLeadershipTask").setLevel(Level.OFF);
         WARN_OF_NOTHING.forEach(logger -> context.getLogger(logger).setLevel(Level.ERROR));

@@ -10,6 +10,7 @@ import io.carillon.admin.Diagnosis;
 import io.carillon.admin.Maintenance;
 import io.carillon.admin.NodeControl;
 import io.carillon.admin.NodeFacts;
+import io.carillon.admin.SinkAnswers;
 import io.carillon.admin.client.ClientAnswers;
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
@@ -38,6 +39,8 @@ import io.carillon.net.listen.limit.PortGuard;
 import io.carillon.node.deployment.StartException;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
+import io.carillon.shard.SinkQueues;
+import io.carillon.sink.SinkStatus;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Subscriber;
 import java.io.IOException;
@@ -63,6 +66,7 @@ record AdminApi(
         AdminCounts counts,
         LongAdder refusals,
         Map<String, BridgeState> bridges,
+        Map<String, SinkStatus> sinks,
         Supplier<@Nullable Listeners> listeners) {
 
     /**
@@ -136,7 +140,13 @@ record AdminApi(
                 new UserAnswers(core.access().passwords().map(PasswordLogins::file)),
                 new AccessRules(name(), core.access().access(), core.access().rules()),
                 new BanAnswers(core.bans(), core.time()),
-                new BridgeAnswers(name(), bridges));
+                new BridgeAnswers(name(), bridges),
+                new SinkAnswers(
+                        name(),
+                        config().sinks(),
+                        sinks,
+                        new SinkQueues(core.shards()),
+                        core.time()));
     }
 
     private Diagnosis diagnosis() {

@@ -7,6 +7,7 @@ import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
@@ -35,9 +36,11 @@ import io.carillon.node.guard.OverloadGuard;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.LoopWatch;
+import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.SysPublisher;
 import io.carillon.node.telemetry.Telemetry;
+import io.carillon.sink.SinkStatus;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +135,8 @@ public final class Broker implements AutoCloseable {
 
         // What the node tells about itself.
         Map<String, BridgeState> bridges = Bridges.states(config.bridges().values());
+        Map<String, SinkStatus> sinks =
+                config.sinks().isEmpty() ? Map.of() : SinkStatus.of(config.sinks().keySet());
         SnCounts sensorCounts = new SnCounts();
         AdminCounts adminCounts = new AdminCounts();
         LoopWatch loops =
@@ -178,6 +184,10 @@ public final class Broker implements AutoCloseable {
                                                 loops::delays))
                                 .show(List.of(LoginMetrics.table(core.access().logins())))
                                 .show(List.of(BridgeMetrics.table(bridges)))
+                                .show(
+                                        sinks.isEmpty()
+                                                ? List.of()
+                                                : List.of(SinkMetrics.table(sinks)))
                                 .show(deployment.tables()));
         httpAddress = telemetry.address();
         AtomicReference<@Nullable Listeners> opened = new AtomicReference<>();
@@ -191,12 +201,21 @@ public final class Broker implements AutoCloseable {
                             adminCounts,
                             listenCounts.refusals(),
                             bridges,
+                            sinks,
                             opened::get);
             adminAddress = Optional.of(parts.add("admin API", admin.start()).address());
         }
         if (config.get(SysKeys.INTERVAL) > 0) {
             long intervalMillis = config.get(SysKeys.INTERVAL);
             parts.add("$SYS", sys.start(metrics, core.router(), ioLoops.group(), intervalMillis));
+        }
+
+        Supplier<CompletableFuture<Void>> sinksReady =
+                sinks.isEmpty()
+                        ? () -> CompletableFuture.completedFuture(null)
+                        : SinkHostAdapter.start(config, core, sinks, parts);
+        if (!config.get(ClusterKeys.ENABLED)) { // alone it serves as soon as it listens
+            sinksReady.get().join();
         }
 
         // Clients.
@@ -246,7 +265,7 @@ public final class Broker implements AutoCloseable {
         deployment.join(
                 (reason, max) -> connections.close(max, ReasonCode.USE_ANOTHER_SERVER, reason),
                 connections::messagesMissed);
-        serving = deployment.serving();
+        serving = deployment.serving().thenCompose(_ -> sinksReady.get());
         over = deployment.stopReason();
         return open;
     }

@@ -16,6 +16,7 @@ import io.carillon.config.node.Fsync;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.QueuePolicy;
 import io.carillon.config.node.StorageKeys;
+import io.carillon.config.sink.SinkConfig;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.QoS;
@@ -26,8 +27,10 @@ import io.carillon.node.guard.FileLimit;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.api.SinkSession;
 import io.carillon.storage.rocks.RocksSettings;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -123,6 +126,19 @@ final class Limits {
                 false);
     }
 
+    /** What waits for bridges and sinks, by their client ids. */
+    private static Map<String, QueueLimits> ownQueues(CarillonConfig config) {
+        Map<String, QueueLimits> queues = new HashMap<>(bridgeQueues(config));
+        for (SinkConfig sink : config.sinks().values()) {
+            QueueLimits limits =
+                    new QueueLimits(sink.queueMessagesMax(), sink.queueBytesMax(), false, 1);
+            for (int i = 0; i < SinkConfig.PARALLEL_MAX; i++) {
+                queues.put(SinkSession.clientId(sink.name(), i), limits);
+            }
+        }
+        return queues;
+    }
+
     /** What waits for bridges, by their client ids. */
     private static Map<String, QueueLimits> bridgeQueues(CarillonConfig config) {
         boolean dropOldest = config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST;
@@ -172,7 +188,7 @@ final class Limits {
                 nodes * config.get(MqttKeys.RETAINED_MAX_BYTES),
                 WAITING_FOR_DISK_MAX,
                 reattachMillis,
-                bridgeQueues(config),
+                ownQueues(config),
                 config.memory().heapBytes() / SHARDS_PART / config.get(ClusterKeys.SHARDS),
                 new SessionLimits(
                         config.get(MqttKeys.SESSIONS_MAX_BYTES),

@@ -7,11 +7,12 @@ import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.bridge.BridgeRemoteConfig;
-import io.carillon.config.bridge.BridgeTlsConfig;
 import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.TlsConfig;
 import io.carillon.config.node.AdminTlsConfig;
+import io.carillon.config.remote.RemoteTlsConfig;
+import io.carillon.config.sink.SinkConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,12 +51,21 @@ final class SecretFiles {
                         .map(BridgeConfig::remote)
                         .flatMap(SecretFiles::of)
                         .flatMap(Optional::stream);
-        return Stream.of(listeners, others.flatMap(Optional::stream), bridges)
+        Stream<Path> sinks =
+                config.sinks().values().stream()
+                        .map(SinkConfig::login)
+                        .flatMap(
+                                login ->
+                                        Stream.of(
+                                                login.tls().flatMap(RemoteTlsConfig::privateKey),
+                                                login.passwordFile()))
+                        .flatMap(Optional::stream);
+        return Stream.of(listeners, others.flatMap(Optional::stream), bridges, sinks)
                 .flatMap(Function.identity());
     }
 
     private static Stream<Optional<Path>> of(BridgeRemoteConfig remote) {
-        return Stream.of(remote.tls().flatMap(BridgeTlsConfig::privateKey), remote.passwordFile());
+        return Stream.of(remote.tls().flatMap(RemoteTlsConfig::privateKey), remote.passwordFile());
     }
 
     private static boolean isOpen(Path file) {

@@ -377,6 +377,38 @@ public final class Outbox {
                 && (queued.qos() == QoS.AT_LEAST_ONCE || queued.seq() >= sentSeq);
     }
 
+    /** Durable messages from a place on, for a reader that is not attached. They stay queued. */
+    public List<Queued> peek(long fromSeq, int entriesMax, long bytesMax) {
+        load();
+        store.attached(session, true); // their chunks are needed again when they are passed on
+        long from = Math.max(fromSeq, oldestSeq());
+        return from >= committedSeq
+                ? List.of()
+                : store.read(session, from, committedSeq, entriesMax, bytesMax);
+    }
+
+    /** How many messages {@link #peek} can find. */
+    public long readable() {
+        load();
+        return Math.max(0, committedSeq - oldestSeq());
+    }
+
+    /** The oldest messages are done with, unless they were dropped meanwhile. */
+    public void passedOn(List<Queued> oldest, Effects effects) {
+        for (Queued queued : oldest) {
+            if (queued.seq() >= oldestSeq()) {
+                droppedSeq = queued.seq() + 1;
+                done(queued.seq(), queued.bytes(), effects);
+            }
+        }
+    }
+
+    /** True from nine tenths of a limit on. */
+    public boolean isCrowded() {
+        load();
+        return messages > limits.messagesMax() * 0.9 || bytes > limits.bytesMax() * 0.9;
+    }
+
     /** The first place that may still be stored. */
     private long firstSeq() {
         if (!inflight.isEmpty()) {

@@ -31,11 +31,13 @@ final class ClientCommands {
     private final ShardContext shard;
     private final SendScheduler scheduler;
     private final SubscriptionCheck check;
+    private final boolean namesUser;
 
     ClientCommands(ShardContext shard, SendScheduler scheduler) {
         this.shard = shard;
         this.scheduler = scheduler;
         this.check = new SubscriptionCheck(shard);
+        this.namesUser = shard.settings().hasSinks();
     }
 
     void subscribe(Client client, DurableSession session, SubscribeCommand command) {
@@ -168,7 +170,7 @@ final class ClientCommands {
                         client.id,
                         client.attachment,
                         exchange.sequence(),
-                        packet.retain() ? client.principal : null);
+                        packet.retain() || namesUser ? client.principal : null);
         Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
         Runnable route = () -> shard.publisher().get().publish(publication, selection, receipt);
         if (shard.settings().isClustered()) {

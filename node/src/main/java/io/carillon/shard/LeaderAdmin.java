@@ -16,6 +16,7 @@ import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.will.StoredWills;
@@ -121,6 +122,7 @@ final class LeaderAdmin {
         }
         Outbox outbox = session.outbox();
         ClientChannel channel = client.listening();
+        SinkQueue sink = client.sink();
         return new SessionState(
                 client.requireSubscriber(),
                 List.copyOf(session.subscriptions().values()),
@@ -131,7 +133,8 @@ final class LeaderAdmin {
                 channel != null && channel.congested(),
                 queueing.obstacle(),
                 shard.settings().qos0WhileOffline(),
-                client.decisions());
+                client.decisions(),
+                sink == null ? null : sink.session);
     }
 
     /** Null if the client has no durable session. */
@@ -200,7 +203,7 @@ final class LeaderAdmin {
      */
     void give(String clientId, String userName, String cause, CompletableFuture<Boolean> done) {
         Client client = shard.clients().get(clientId);
-        if (client == null || client.session == null) {
+        if (client == null || client.session == null || client.sink() != null) {
             done.complete(false);
             return;
         }

@@ -138,6 +138,11 @@ final class Leadership {
         return new LeaderAdmin(context, attachments, scheduler, queueing);
     }
 
+    /** The sinks' side. */
+    LeaderSinks sinks() {
+        return new LeaderSinks(context, sessions, attachments, commands);
+    }
+
     void committed(int count) {
         journal.committed(count);
     }

@@ -208,17 +208,7 @@ public final class SessionAdmin {
 
     private <T extends @Nullable Object> CompletableFuture<T> tell(
             int number, BiConsumer<LeaderAdmin, CompletableFuture<T>> task) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        Shard shard = shards.shard(number);
-        shard.loop()
-                .execute(
-                        () -> {
-                            try {
-                                task.accept(shard.supervision(), answer);
-                            } catch (RuntimeException e) {
-                                answer.completeExceptionally(e);
-                            }
-                        });
-        return answer;
+        return shards.shard(number)
+                .call((leader, answer) -> task.accept(leader.supervision(), answer));
     }
 }

@@ -17,6 +17,8 @@ import io.carillon.shard.store.Spaces;
 import io.carillon.shard.store.StateWriter;
 import io.carillon.storage.Batch;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -162,15 +164,23 @@ final class Shard implements ShardMachine<ShardRecord> {
     }
 
     /**
-     * The operators' side.
+     * Has the leadership answer on the shard's loop. Any thread.
      *
-     * @throws NotLeader if this node does not lead the shard
+     * @return fails with what the task throws, or with {@link NotLeader}
      */
-    LeaderAdmin supervision() {
-        if (leadership == null) {
-            throw new NotLeader(site.number());
-        }
-        return leadership.supervision();
+    <T extends @Nullable Object> CompletableFuture<T> call(
+            BiConsumer<Leadership, CompletableFuture<T>> task) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        post(
+                leader -> {
+                    try {
+                        task.accept(leader, answer);
+                    } catch (RuntimeException e) {
+                        answer.completeExceptionally(e);
+                    }
+                },
+                () -> answer.completeExceptionally(new NotLeader(site.number())));
+        return answer;
     }
 
     // The side of clients and the router.

@@ -52,16 +52,23 @@ public final class Shards implements SessionOwner, RetainedSource {
     private final List<Integer> all;
 
     private final ShardMetrics metrics;
+    private final boolean hasSinks;
     private final DiskSpace diskSpace = new DiskSpace();
     private volatile @Nullable Watcher watcher;
 
-    private Shards(ReplicatedLog<ShardRecord> log, int count, int loops, ShardMetrics metrics) {
+    private Shards(
+            ReplicatedLog<ShardRecord> log,
+            int count,
+            int loops,
+            boolean hasSinks,
+            ShardMetrics metrics) {
+        this.hasSinks = hasSinks;
         this.log = log;
         this.shards = new Shard[count];
         this.all =
                 IntStream.range(0, count)
                         .boxed()
-                        .sorted(Comparator.comparing(number -> number % loops))
+                        .sorted(Comparator.comparingInt(number -> number % loops))
                         .toList();
         this.metrics = metrics;
     }
@@ -94,7 +101,7 @@ public final class Shards implements SessionOwner, RetainedSource {
             TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
-        Shards shards = new Shards(log, count, loops.size(), metrics);
+        Shards shards = new Shards(log, count, loops.size(), settings.hasSinks(), metrics);
         SessionQuota sessionQuota = new SessionQuota(settings.sessions(), metrics.sessionBytes);
         RetainedSource everywhere =
                 new AuthorizedRetained(retained == null ? shards : retained, rights);
@@ -143,6 +150,11 @@ public final class Shards implements SessionOwner, RetainedSource {
     /** Whether queues and retained messages may grow. */
     public DiskSpace diskSpace() {
         return diskSpace;
+    }
+
+    @Override
+    public boolean hasSinks() {
+        return hasSinks;
     }
 
     @Override

@@ -52,10 +52,14 @@ final class ReferenceFileTest {
                         "plant-password",
                         "remote-ca.pem",
                         "bridge.pem",
-                        "bridge.key")) {
+                        "bridge.key",
+                        "history-password",
+                        "sink.pem",
+                        "sink.key")) {
             yaml = yaml.replace(file, Files.createFile(dir.resolve(file)).toString());
         }
-        CarillonConfig config = Configs.read(yaml);
+        // A sink has its password or a file with it.
+        CarillonConfig config = Configs.read(yaml.replace(" password: secret", ""));
         CarillonConfig defaults = Configs.read("");
         assertEquals("node-1", config.get(NodeKeys.NAME));
         assertEquals(defaults.listeners().get("tcp"), config.listeners().get("tcp"));

@@ -14,6 +14,7 @@ import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.node.cluster.ClusterMetrics;
 import io.carillon.node.telemetry.BridgeMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
+import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.timing.Durations;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ final class MetricsPage {
                         loopDelays));
         tables.add(LoginMetrics.table(new LoginCounts()));
         tables.add(BridgeMetrics.table(Collections.singletonMap(ANY, null)));
+        tables.add(SinkMetrics.table(Collections.singletonMap(ANY, null)));
         return tables;
     }
 

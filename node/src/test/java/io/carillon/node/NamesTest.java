@@ -55,6 +55,8 @@ final class NamesTest {
                                     "io.carillon.cluster.membership.MemberConfig",
                                     // Hazelcast makes its clock by that.
                                     "io.carillon.cluster.membership.HazelcastClock",
+                                    // PostgreSQL's driver makes its socket factory by that.
+                                    "io.carillon.sink.postgres.PostgresTls",
                                     // For tests: in a jar that the modules share.
                                     "io.carillon.generated.GeneratedFile"))
                     .should()
@@ -72,7 +74,9 @@ final class NamesTest {
                             areOursBut(
                                     // The words of the configuration are its constants.
                                     "io.carillon.config.bridge.BridgeTopic",
+                                    "io.carillon.config.node.IoTransport",
                                     "io.carillon.config.schema.Types",
+                                    "io.carillon.sink.kafka.KafkaSettings",
                                     "io.carillon.auth.certificate.CertificateCheck",
                                     "io.carillon.net.listen.BoundListener",
                                     // So are those of carillonctl's options and colours.

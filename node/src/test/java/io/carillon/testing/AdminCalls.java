@@ -13,6 +13,8 @@ import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MaintenanceServiceGrpc.MaintenanceServiceBlockingStub;
 import io.carillon.api.v1.MessageServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc.MessageServiceBlockingStub;
+import io.carillon.api.v1.SinkServiceGrpc;
+import io.carillon.api.v1.SinkServiceGrpc.SinkServiceBlockingStub;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.carillon.api.v1.UserServiceGrpc.UserServiceBlockingStub;
 import io.grpc.ManagedChannel;
@@ -94,6 +96,11 @@ public final class AdminCalls implements AutoCloseable {
 
     public BanServiceBlockingStub bans() {
         return BanServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    public SinkServiceBlockingStub sinks() {
+        return SinkServiceGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -26,6 +26,17 @@ public final class RawConnection implements AutoCloseable {
     /** Long enough for a busy machine: what a test expects comes far sooner. */
     public static final Duration DEADLINE = Duration.ofSeconds(30);
 
+    private static final DecoderLimits ANY_SIZE =
+            new DecoderLimits(
+                    DecoderLimits.STANDARD_BYTES_MAX,
+                    DecoderLimits.STANDARD_BYTES_MAX,
+                    65_535,
+                    65_535,
+                    65_535,
+                    65_535,
+                    65_535,
+                    false);
+
     private final Socket socket = new Socket();
     private final PacketEncoder encoder;
     private final PacketDecoder decoder;
@@ -39,7 +50,7 @@ public final class RawConnection implements AutoCloseable {
      */
     public RawConnection(InetSocketAddress to, MqttVersion version) throws IOException {
         encoder = new PacketEncoder(version, InstantSource.system(), Side.CLIENT);
-        decoder = new PacketDecoder(DecoderLimits.DEFAULT, InstantSource.system(), Side.CLIENT);
+        decoder = new PacketDecoder(ANY_SIZE, InstantSource.system(), Side.CLIENT);
         decoder.accepted(version, 0);
         try {
             socket.setTcpNoDelay(true);

@@ -14,6 +14,7 @@ import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListRetainedRequest;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc;
+import io.carillon.api.v1.SinkServiceGrpc;
 import io.carillon.api.v1.TraceRequest;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.grpc.MethodDescriptor;
@@ -44,6 +45,8 @@ public final class Permissions {
                 AclServiceGrpc.getCheckAclMethod(),
                 BanServiceGrpc.getListBansMethod(),
                 BridgeServiceGrpc.getListBridgesMethod(),
+                SinkServiceGrpc.getListSinksMethod(),
+                SinkServiceGrpc.getGetSinkSchemaMethod(),
                 MaintenanceServiceGrpc.getGetConfigurationMethod(),
                 MaintenanceServiceGrpc.getListLogLevelsMethod(),
                 MaintenanceServiceGrpc.getListBackupsMethod(),
@@ -58,6 +61,8 @@ public final class Permissions {
                 AclServiceGrpc.getReloadAclMethod(),
                 BanServiceGrpc.getAddBanMethod(),
                 BanServiceGrpc.getLiftBanMethod(),
+                SinkServiceGrpc.getPauseSinkMethod(),
+                SinkServiceGrpc.getResumeSinkMethod(),
                 MaintenanceServiceGrpc.getSetLogLevelMethod(),
                 MaintenanceServiceGrpc.getReloadCertificatesMethod(),
                 UserServiceGrpc.getReloadUsersMethod());
@@ -70,6 +75,7 @@ public final class Permissions {
                 ClientServiceGrpc.getPurgeQueueMethod(),
                 MessageServiceGrpc.getPurgeRetainedMethod(),
                 MessageServiceGrpc.getPublishMethod(),
+                SinkServiceGrpc.getTestSinkMethod(),
                 MessageServiceGrpc.getSubscribeMethod(),
                 MaintenanceServiceGrpc.getBackupMethod(),
                 UserServiceGrpc.getAddUserMethod(),

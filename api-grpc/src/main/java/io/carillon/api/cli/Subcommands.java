@@ -28,6 +28,7 @@ final class Subcommands {
         ALL.put("user", UserCommand::new);
         ALL.put("ban", BanCommand::new);
         ALL.put("bridge", BridgeCommand::new);
+        ALL.put("sink", SinkCommand::new);
         ALL.put("publish", PublishCommand::new);
         ALL.put("subscribe", SubscribeCommand::new);
         ALL.put("explain", ExplainCommand::new);

@@ -132,6 +132,7 @@ public final class AdminServer implements AutoCloseable {
                 new AclApi(nodes),
                 new BanApi(nodes),
                 new BridgeApi(nodes),
+                new SinkApi(nodes),
                 new HealthApi(nodes),
                 ProtoReflectionServiceV1.newInstance());
     }

@@ -24,7 +24,7 @@ final class Reply {
          * Runs on a thread of its own, which is interrupted when the caller is gone or its time is
          * over.
          */
-        void send(Sink<T> sink) throws Refused, InterruptedException;
+        void send(AnswerStream<T> stream) throws Refused, InterruptedException;
     }
 
     private Reply() {}
@@ -48,26 +48,26 @@ final class Reply {
     /** Gives the caller answers as they come; returns at once. */
     static <T> void many(StreamObserver<T> caller, Many<T> answers) {
         ServerCallStreamObserver<T> call = (ServerCallStreamObserver<T>) caller;
-        Sink<T> sink = new Sink<>(call);
+        AnswerStream<T> stream = new AnswerStream<>(call);
         Thread thread =
                 Thread.ofVirtual()
                         .name("admin-stream")
-                        .unstarted(Context.current().wrap(() -> send(sink, answers)));
-        call.setOnReadyHandler(sink::wake);
+                        .unstarted(Context.current().wrap(() -> send(stream, answers)));
+        call.setOnReadyHandler(stream::wake);
         call.setOnCancelHandler(thread::interrupt);
         thread.start();
     }
 
-    private static <T> void send(Sink<T> sink, Many<T> answers) {
+    private static <T> void send(AnswerStream<T> stream, Many<T> answers) {
         try {
-            answers.send(sink);
-            sink.end();
+            answers.send(stream);
+            stream.end();
         } catch (Refused e) {
-            sink.fail(Statuses.of(e));
+            stream.fail(Statuses.of(e));
         } catch (InterruptedException e) {
-            sink.fail(Statuses.of(new Refused(Code.CANCELLED, "the call was ended")));
+            stream.fail(Statuses.of(new Refused(Code.CANCELLED, "the call was ended")));
         } catch (RuntimeException | Error e) {
-            sink.fail(Statuses.of(e));
+            stream.fail(Statuses.of(e));
         }
     }
 }

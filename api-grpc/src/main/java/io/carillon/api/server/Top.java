@@ -37,7 +37,7 @@ final class Top {
     }
 
     /** Sends a frame each time, until the thread is interrupted or the caller is gone. */
-    void run(Sink<TopFrame> sink) throws Refused, InterruptedException {
+    void run(AnswerStream<TopFrame> stream) throws Refused, InterruptedException {
         // More of each node than are shown: what is busy in the sum may not be so at any.
         NodeQuestion question =
                 NodeQuestion.newBuilder()
@@ -45,7 +45,7 @@ final class Top {
                                 MeasureTraffic.newBuilder().setSeconds(seconds).setRows(2 * rows))
                         .build();
         while (!Thread.interrupted()) {
-            sink.send(frame(nodes.ask(question, seconds * 1_000L + ANSWER_MILLIS_MAX)));
+            stream.send(frame(nodes.ask(question, seconds * 1_000L + ANSWER_MILLIS_MAX)));
         }
     }
 

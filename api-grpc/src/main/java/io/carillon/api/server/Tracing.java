@@ -22,7 +22,7 @@ final class Tracing {
     private static final long LOOK_SECONDS = 1;
 
     private final NodeFanOut nodes;
-    private final Sink<TraceEvent> sink;
+    private final AnswerStream<TraceEvent> stream;
     private final ReadTrace.Builder question;
 
     /** Nodes that are read now. */
@@ -31,9 +31,9 @@ final class Tracing {
     /** Nodes of which the caller knows that they don't answer. */
     private final Set<String> missing = ConcurrentHashMap.newKeySet();
 
-    Tracing(NodeFanOut nodes, TraceRequest request, Sink<TraceEvent> sink) {
+    Tracing(NodeFanOut nodes, TraceRequest request, AnswerStream<TraceEvent> stream) {
         this.nodes = nodes;
-        this.sink = sink;
+        this.stream = stream;
         this.question =
                 ReadTrace.newBuilder()
                         .setId(ThreadLocalRandom.current().nextLong())
@@ -66,14 +66,14 @@ final class Tracing {
         try {
             var first = nodes.ask(node, question(0)).getTraced();
             missing.remove(node);
-            sink.send(event(node, "is traced from here on"));
+            stream.send(event(node, "is traced from here on"));
             send(first);
             while (true) {
                 send(nodes.ask(node, question(WAIT_MILLIS)).getTraced());
             }
         } catch (Refused e) {
             if (missing.add(node)) {
-                var _ = sink.offer(event(node, "nothing is seen of it: " + e.getMessage()));
+                var _ = stream.offer(event(node, "nothing is seen of it: " + e.getMessage()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the caller is gone
@@ -84,7 +84,7 @@ final class Tracing {
 
     private void send(Traced traced) throws InterruptedException {
         for (TraceEvent event : traced.getEventsList()) {
-            sink.send(event);
+            stream.send(event);
         }
     }
 

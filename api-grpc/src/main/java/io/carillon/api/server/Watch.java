@@ -17,10 +17,11 @@ record Watch(ClusterView view) {
     private static final long LOOK_MILLIS = 500;
 
     /** Until the node leads nothing and has no clients. */
-    void drain(String name, Sink<DrainProgress> sink) throws Refused, InterruptedException {
+    void drain(String name, AnswerStream<DrainProgress> stream)
+            throws Refused, InterruptedException {
         while (true) {
             Node node = view.node(name);
-            sink.send(
+            stream.send(
                     DrainProgress.newBuilder()
                             .setShardsLeft(node.getShardsLed())
                             .setConnectionsLeft(node.getConnections())
@@ -40,10 +41,10 @@ record Watch(ClusterView view) {
     }
 
     /** Until all replicas are in sync and all nodes that are to serve do. */
-    void sync(Sink<SyncProgress> sink) throws Refused, InterruptedException {
+    void sync(AnswerStream<SyncProgress> stream) throws Refused, InterruptedException {
         while (true) {
             SyncProgress progress = sync();
-            sink.send(progress);
+            stream.send(progress);
             if (progress.getReplicasInSync() == progress.getReplicas()
                     && progress.getWaitingForCount() == 0) {
                 return;

@@ -130,6 +130,12 @@ public sealed interface Event {
     /** A node did not come back, or a fault could not be inflicted: there were no more. */
     record NodeFailed(long nanos, String what) implements Event {}
 
+    /** The nodes have a sink for all topics from now on. */
+    record SinkOpened(long nanos) implements Event {}
+
+    /** The sink's web service has got a message. */
+    record PassedOn(long nanos, int message) implements Event {}
+
     /** The run goes over to its next part. */
     record PhaseBegan(long nanos, Phase phase) implements Event {}
 }

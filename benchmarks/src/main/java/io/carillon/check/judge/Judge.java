@@ -40,6 +40,7 @@ public final class Judge {
         rule(findings -> new SharedDeliveryRule(messages, filters, faultIntervals, findings));
         rule(AvailabilityRule::new);
         rule(DrainRule::new);
+        rule(findings -> new SinkRule(messages, findings));
     }
 
     private void rule(Function<Findings, Rule> maker) {

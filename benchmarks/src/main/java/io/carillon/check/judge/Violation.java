@@ -32,7 +32,8 @@ public record Violation(
             case Event.SubscribeSent _ -> false;
             case Event.OfClient ofClient -> near && clients.contains(ofClient.client());
             case Event.RetainedSeen seen -> messages.contains(seen.message());
-            case Event.Held _ -> near;
+            case Event.PassedOn passed -> messages.contains(passed.message());
+            case Event.Held _, Event.SinkOpened _ -> near;
             case Event.FaultBegan _, Event.FaultEnded _, Event.NodeFailed _, Event.PhaseBegan _ ->
                     near;
         };

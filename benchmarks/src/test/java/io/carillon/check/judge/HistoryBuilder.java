@@ -89,6 +89,14 @@ final class HistoryBuilder {
         return add(new Event.RetainedSeen(now(), node, topic, message));
     }
 
+    HistoryBuilder hasSink() {
+        return add(new Event.SinkOpened(now()));
+    }
+
+    HistoryBuilder passesOn(int message) {
+        return add(new Event.PassedOn(now(), message));
+    }
+
     HistoryBuilder fault(int number) {
         return add(new Event.FaultBegan(now(), number, "kill", "kill -9 of node-1"));
     }

@@ -473,6 +473,21 @@ class JudgeTest {
         times(1, history.holds(0, Resource.HEAP_BYTES, most + 1, true), "P8");
     }
 
+    @Test
+    void aSinkGetsWhatIsAcknowledgedInOrderAndMayRepeatIt() throws IOException {
+        times(0, twoAcknowledged(), "a sink");
+        times(0, twoAcknowledged().hasSink().passesOn(0).passesOn(1).passesOn(0), "a sink");
+        times(1, twoAcknowledged().hasSink().passesOn(1), "a sink");
+        times(1, twoAcknowledged().hasSink().passesOn(1).passesOn(0), "a sink");
+    }
+
+    private static HistoryBuilder twoAcknowledged() {
+        return pair().sends("pub", 1, 0, T, 1)
+                .sends("pub", 1, 1, T, 1)
+                .acknowledged("pub", 1, 0)
+                .acknowledged("pub", 1, 1);
+    }
+
     /** A second lies between two events. */
     @Test
     void aFaultIsFeltUntilPublishersAreAcknowledgedAgain() throws IOException {

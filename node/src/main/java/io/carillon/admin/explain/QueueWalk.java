@@ -7,6 +7,7 @@ import static io.carillon.admin.explain.Steps.Check.QUEUE;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.api.SessionState;
+import io.carillon.shard.api.SinkSession;
 
 /** The way of a message out of a session: through its queue and window to a client that reads. */
 final class QueueWalk {
@@ -26,6 +27,11 @@ final class QueueWalk {
     }
 
     void walk(QoS qos) {
+        SinkSession sink = session.sink();
+        if (sink != null) {
+            walk(sink);
+            return;
+        }
         boolean online = session.subscriber().online();
         boolean waits = qos.acknowledged() || !online && session.qos0Waits();
         if (waits && !isQueued()) {
@@ -40,6 +46,36 @@ final class QueueWalk {
             away(waits);
         }
         expiry(online && !session.congested() && !session.windowFull());
+    }
+
+    private void walk(SinkSession sink) {
+        String show = "carillonctl sink show " + sink.sink();
+        int index = sink.indexOf(asked.topic());
+        if (index != sink.index()) {
+            String other = SinkSession.clientId(sink.sink(), index);
+            steps.stops(
+                    QUEUE,
+                    "the sink's messages of this topic are in " + other,
+                    "Ask about " + other);
+        } else if (session.full()) {
+            steps.stops(
+                    QUEUE,
+                    "the queue of %s is full (%s): %s"
+                            .formatted(
+                                    client,
+                                    fill(),
+                                    sink.holdsBack()
+                                            ? "publishers are refused"
+                                            : "the sink misses the message"),
+                    "See why the target does not follow: " + show);
+        } else if (isQueued() && sink.paused()) {
+            steps.changes(
+                    CONNECTION,
+                    "the sink is paused: the message waits",
+                    "carillonctl sink resume " + sink.sink());
+        } else if (session.obstacle() == null) {
+            steps.passes(CONNECTION, "the sink passes it on as its target takes it; see " + show);
+        }
     }
 
     /** False if the message is refused. */

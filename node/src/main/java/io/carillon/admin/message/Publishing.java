@@ -17,6 +17,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
 import io.carillon.topic.Match;
 import io.carillon.topic.TopicTrie;
 import java.time.InstantSource;
@@ -120,7 +121,7 @@ final class Publishing {
     }
 
     private static void check(ReasonCode outcome, @Nullable String fullDisk) throws Refused {
-        if (outcome == ReasonCode.QUOTA_EXCEEDED) {
+        if (outcome == ReasonCode.QUOTA_EXCEEDED || outcome == Receipt.SINK_FULL) {
             throw new Refused(
                     Code.RESOURCE_EXHAUSTED,
                     "a queue that is full refuses the message, or the limit of retained messages is"

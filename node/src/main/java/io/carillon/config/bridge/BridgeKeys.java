@@ -2,6 +2,8 @@ package io.carillon.config.bridge;
 
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.NodeKeys;
+import io.carillon.config.remote.RemoteTlsConfig;
+import io.carillon.config.remote.RemoteTlsKeys;
 import io.carillon.config.schema.BindAddress;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
@@ -124,8 +126,10 @@ public final class BridgeKeys {
                     "bridges/plant-7",
                     "The same for a topic at the other broker; without it there is none");
 
+    private static final RemoteTlsKeys TLS = new RemoteTlsKeys("bridges", "bridge", "that broker");
+
     public static final Section SECTION =
-            Section.of("bridges", "Other brokers, by a name.", KEYS, BridgeTlsConfig.KEYS);
+            Section.of("bridges", "Other brokers, by a name.", KEYS, TLS.group());
 
     private BridgeKeys() {}
 
@@ -156,7 +160,7 @@ public final class BridgeKeys {
                 topic(STATE_TOPIC, name, values, problems)
                         .orElse("$SYS/broker/connection/" + name + "/state");
         Optional<String> remoteStateTopic = topic(REMOTE_STATE_TOPIC, name, values, problems);
-        Optional<BridgeTlsConfig> tls = BridgeTlsConfig.from(values, name, problems);
+        Optional<RemoteTlsConfig> tls = TLS.from(values, name, false, problems);
         require(name, REMOTES, remotes, problems);
         require(name, TOPICS, topics, problems);
         if (remotes.isEmpty() || topics.isEmpty()) {

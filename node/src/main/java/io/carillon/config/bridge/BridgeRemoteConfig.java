@@ -1,5 +1,6 @@
 package io.carillon.config.bridge;
 
+import io.carillon.config.remote.RemoteTlsConfig;
 import io.carillon.config.schema.BindAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,6 @@ public record BridgeRemoteConfig(
         String clientId,
         Optional<String> userName,
         Optional<Path> passwordFile,
-        Optional<BridgeTlsConfig> tls,
+        Optional<RemoteTlsConfig> tls,
         int keepAliveSeconds,
         Optional<String> stateTopic) {}

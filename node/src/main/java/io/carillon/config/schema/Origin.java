@@ -1,9 +1,24 @@
 package io.carillon.config.schema;
 
-/** The source of a setting, in words for a message: a file and line, a variable, an option. */
-public record Origin(String text) {
+import java.util.Map;
+
+/**
+ * The source of a setting, in words for a message: a file and line, a variable, an option.
+ *
+ * @param entries of a mapping in a file, the source of each by its name
+ */
+public record Origin(String text, Map<String, Origin> entries) {
     /** What no source gave. */
     public static final Origin DEFAULT = new Origin("default");
+
+    public Origin(String text) {
+        this(text, Map.of());
+    }
+
+    /** The source of one entry of a mapping. */
+    public Origin of(String entry) {
+        return entries.getOrDefault(entry, this);
+    }
 
     public static Origin file(String name, int line) {
         return new Origin(name + ", line " + line);

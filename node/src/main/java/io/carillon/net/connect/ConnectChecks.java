@@ -6,11 +6,13 @@ import io.carillon.mqtt.packet.Will;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.session.ProtocolViolation;
+import io.carillon.shard.api.SinkSession;
+import java.util.List;
 
 /** Checks a CONNECT before it is known who sent it. */
 final class ConnectChecks {
     /** Client ids that begin so are for connections from within the process. */
-    private static final String OWN_IDS = "$bridge/";
+    private static final List<String> OWN_IDS = List.of("$bridge/", SinkSession.PREFIX);
 
     private ConnectChecks() {}
 
@@ -20,11 +22,13 @@ final class ConnectChecks {
      * @throws ProtocolViolation with the reason for CONNACK
      */
     static void check(Connect connect, ClientLimits limits, ListenerInfo listener) {
-        if (connect.clientId().startsWith(OWN_IDS)
-                && listener.transport() != ListenerInfo.Transport.IN_PROCESS) {
-            throw new ProtocolViolation(
-                    ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
-                    "client ids that begin with " + OWN_IDS + " are the broker's own");
+        for (String prefix : OWN_IDS) {
+            if (connect.clientId().startsWith(prefix)
+                    && listener.transport() != ListenerInfo.Transport.IN_PROCESS) {
+                throw new ProtocolViolation(
+                        ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
+                        "client ids that begin with " + prefix + " are the broker's own");
+            }
         }
         if (connect.clientId().isEmpty() && !limits.emptyClientId()) {
             // [MQTT-3.1.3-8] [MQTT3-3.1.3-9]

@@ -45,6 +45,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private final PublishRoutes routes;
     private final AckQueue acks;
     private final @Nullable PublishThrottle throttle;
+    private final boolean namesUser;
     private boolean refusalLogged;
     private boolean failureLogged;
 
@@ -65,6 +66,7 @@ public final class PublishFlow implements AckQueue.Sink {
         this.client = client;
         this.session = session;
         this.quota = quota;
+        this.namesUser = broker.sessions().hasSinks();
         this.routes = new PublishRoutes(broker.access());
         this.acks =
                 new AckQueue(
@@ -156,7 +158,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 client.id(),
                 client.attachment(),
                 null,
-                packet.retain() ? client.principal() : null);
+                packet.retain() || namesUser ? client.principal() : null);
     }
 
     private Match match(PublishRoute route) {
@@ -205,14 +207,10 @@ public final class PublishFlow implements AckQueue.Sink {
             return;
         }
         // 3.x has no negative acknowledgement. What a full queue refuses by its policy is counted
-        // as
-        // dropped there: closing would let one client that is away stop all publishers. What could
-        // not be stored is not acknowledged: the client sends it again when it is back.
+        // as dropped there: closing would let one client that is away stop all publishers. What
+        // could not be stored is not acknowledged: the client sends it again when it is back.
         boolean dropped = outcome == ReasonCode.QUOTA_EXCEEDED;
-        String fullDisk =
-                outcome == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
-                        ? broker.sessions().fullDisk()
-                        : null;
+        String noRoom = broker.sessions().noRoom(outcome);
         if (outcome.isError() && !failureLogged) {
             failureLogged = true;
             LOG.info(
@@ -220,7 +218,7 @@ public final class PublishFlow implements AckQueue.Sink {
                             + " that is not said again",
                     client.id(),
                     connection.address(),
-                    fullDisk == null ? outcome : fullDisk);
+                    noRoom == null ? outcome : noRoom);
         }
         if (outcome.isError() && !client.isV5() && !dropped) {
             connection.close(
@@ -228,23 +226,23 @@ public final class PublishFlow implements AckQueue.Sink {
                     "message "
                             + packetId
                             + " could not be stored"
-                            + (fullDisk == null ? "" : ": " + fullDisk));
+                            + (noRoom == null ? "" : ": " + noRoom));
             return;
         }
         ReasonCode reason = client.isV5() ? reasonFor(outcome) : ReasonCode.SUCCESS;
-        if (fullDisk != null && !Boolean.TRUE.equals(isBridge)) {
+        if (noRoom != null && !Boolean.TRUE.equals(isBridge)) {
             reason = ReasonCode.QUOTA_EXCEEDED;
         }
         if (qos == QoS.AT_LEAST_ONCE) {
             // [MQTT-4.3.2-4] [MQTT3-4.3.2-2]
-            send(new Puback(packetId, reason, fullDisk, UserProperties.NONE));
+            send(new Puback(packetId, reason, noRoom, UserProperties.NONE));
             return;
         }
         if (reason.isError() && session instanceof TransientLink link) {
             link.refuse(packetId);
         }
         // [MQTT-4.3.3-8] [MQTT3-4.3.3-2]
-        send(new Pubrec(packetId, reason, fullDisk, UserProperties.NONE));
+        send(new Pubrec(packetId, reason, noRoom, UserProperties.NONE));
     }
 
     /**

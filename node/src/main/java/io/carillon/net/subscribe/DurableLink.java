@@ -93,11 +93,11 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
             if (packet instanceof Publish publish) {
                 publish(publish);
             } else if (packet instanceof Pubrec refusal && isUntold(refusal)) {
-                String fullDisk = owner.fullDisk();
+                String noRoom = owner.noRoom(refusal.reason());
                 connection.close(
                         refusal.reason(),
                         "a QoS 2 message could not be stored"
-                                + (fullDisk == null ? "" : ": " + fullDisk));
+                                + (noRoom == null ? "" : ": " + noRoom));
                 return;
             } else {
                 if (packet instanceof Suback answer) {
@@ -110,15 +110,16 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         turnEnded();
     }
 
-    /** Says so if a disk without room is the reason. */
+    /** Says so if a disk or a sink without room is the reason. */
     private Pubrec explained(Pubrec packet) {
-        String fullDisk =
-                packet.reason() == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
-                        ? owner.fullDisk()
-                        : null;
-        return fullDisk == null
+        String noRoom = owner.noRoom(packet.reason());
+        return noRoom == null
                 ? packet
-                : new Pubrec(packet.packetId(), packet.reason(), fullDisk, UserProperties.NONE);
+                : new Pubrec(
+                        packet.packetId(),
+                        ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                        noRoom,
+                        UserProperties.NONE);
     }
 
     /** True for a refusal that 3.x can't carry: the client would take the message for stored. */

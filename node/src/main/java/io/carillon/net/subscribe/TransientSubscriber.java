@@ -239,7 +239,8 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 connection.out().takesNoMore(),
                 null,
                 false,
-                List.of());
+                List.of(),
+                null);
     }
 
     /** True if the client is about to have what it was sent before. */

@@ -69,6 +69,11 @@ final class ServingGate implements SessionOwner {
     }
 
     @Override
+    public boolean hasSinks() {
+        return sessions.hasSinks();
+    }
+
+    @Override
     public @Nullable String fullDisk() {
         return sessions.fullDisk();
     }

@@ -157,7 +157,7 @@ public final class PeerPublishReceiver {
 
     /** The messages of one topic often come in a row. */
     private Match match(Topic topic) {
-        if (!topic.equals(lastTopic)) {
+        if (lastTopic == null || !topic.equals(lastTopic)) {
             lastTopic = topic;
             lastMatch = null;
             return trie.match(topic);

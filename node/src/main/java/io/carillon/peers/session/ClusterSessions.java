@@ -163,6 +163,12 @@ public final class ClusterSessions implements SessionOwner {
 
     @Override
     @AnyThread
+    public boolean hasSinks() {
+        return shards.hasSinks();
+    }
+
+    @Override
+    @AnyThread
     public @Nullable String fullDisk() {
         return shards.fullDisk();
     }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param publisherId the client id of the publisher, or null for a message of the broker's own
  * @param attachment the number of its publisher's connection, or 0 if nobody need know
  * @param sequence the number that an exactly-once publisher gave it, or null
- * @param principal what its publisher has proven to be, kept with a retained message; else null
+ * @param principal what its publisher has proven to be, for a retained message and for sinks; else
+ *     null
  */
 public record Publication(
         Message message,

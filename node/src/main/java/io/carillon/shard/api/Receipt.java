@@ -9,6 +9,12 @@ import io.carillon.mqtt.packet.ReasonCode;
 @FunctionalInterface
 public interface Receipt {
     /**
+     * The outcome if a sink's queue is full. Unlike {@code QUOTA_EXCEEDED} it is never answered as
+     * a success, also not in MQTT 3.x.
+     */
+    ReasonCode SINK_FULL = ReasonCode.SERVER_BUSY;
+
+    /**
      * The outcome.
      *
      * @param outcome success, no matching subscribers, or the error that the publisher is told

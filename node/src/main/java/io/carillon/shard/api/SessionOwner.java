@@ -1,6 +1,7 @@
 package io.carillon.shard.api;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.SessionCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +35,22 @@ public interface SessionOwner {
         return false;
     }
 
+    /** True if sinks are configured: they are told each message's user. */
+    default boolean hasSinks() {
+        return false;
+    }
+
     /** True while too much waits to become durable: publishers should pause. */
     boolean congested();
 
     /** The disk that has no room for messages now, for people; null if all have. */
     @Nullable String fullDisk();
+
+    /** What has no room, for people, if that is why a message was not stored; else null. */
+    default @Nullable String noRoom(ReasonCode outcome) {
+        if (outcome == Receipt.SINK_FULL) {
+            return "the queue of a sink is full";
+        }
+        return outcome == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR ? fullDisk() : null;
+    }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle why nothing can be stored for it, for people; null if it can
  * @param qos0Waits whether QoS 0 messages wait for a client that is away
  * @param decisions the last ones against it, newest first
+ * @param sink null unless the session is a sink's queue
  */
 public record SessionState(
         Subscriber subscriber,
@@ -30,4 +31,5 @@ public record SessionState(
         boolean congested,
         @Nullable String obstacle,
         boolean qos0Waits,
-        List<DropRecord> decisions) {}
+        List<DropRecord> decisions,
+        @Nullable SinkSession sink) {}

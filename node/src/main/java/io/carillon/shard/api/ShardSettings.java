@@ -86,6 +86,11 @@ public record ShardSettings(
         return ownQueues.containsKey(clientId);
     }
 
+    /** True if sinks are configured. */
+    public boolean hasSinks() {
+        return ownQueues.keySet().stream().anyMatch(id -> id.startsWith(SinkSession.PREFIX));
+    }
+
     /** True if another node may lead a shard next, and connections outlive their leader. */
     public boolean isClustered() {
         return reattachMillis > 0;

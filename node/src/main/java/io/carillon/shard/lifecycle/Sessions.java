@@ -1,5 +1,6 @@
 package io.carillon.shard.lifecycle;
 
+import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
@@ -7,19 +8,28 @@ import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.will.ReplacedWills;
 import io.carillon.shard.will.StoredWills;
 import io.carillon.shard.will.Wills;
 import io.carillon.storage.StorageException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The life of the sessions of a shard: saved, disconnected, their wills published, ended. */
 public final class Sessions {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
     /** A deadline that has come, but not for sure, is looked at again after this. */
     private static final long AGAIN_MILLIS = 1_000;
 
@@ -31,6 +41,7 @@ public final class Sessions {
     private final ReplacedWills replacedWills;
     private final SessionCleanup cleanup;
     private final Deadlines deadlines = new Deadlines();
+    private final Set<Client> sinks = new LinkedHashSet<>();
 
     /** What the clock had skipped when sessions last followed it. */
     private long skippedMillis;
@@ -52,6 +63,42 @@ public final class Sessions {
     /** Durable sessions, their clients connected or not. */
     public int count() {
         return count;
+    }
+
+    /** The clients whose sessions are queues of sinks. */
+    public List<Client> sinks() {
+        return List.copyOf(sinks);
+    }
+
+    /** Stores a sink's session, and opens it if there is none. */
+    public Client save(SinkSession sink) {
+        Client client = shard.clients().computeIfAbsent(sink.clientId(), Client::new);
+        SinkQueue queue = client.sink();
+        if (queue != null) {
+            queue.session = sink;
+            give(client, sink.principal());
+            return client;
+        }
+        own(client, sink.principal());
+        SessionRow row =
+                new SessionRow(
+                        nextSession++,
+                        client.id,
+                        client.principal,
+                        true,
+                        ConnectProperties.NEVER_EXPIRES,
+                        0,
+                        0,
+                        false,
+                        shard.now(),
+                        null,
+                        0);
+        DurableSession session =
+                DurableSession.opened(row, shard.queues(), shard.settings().queue(client.id));
+        host(client, session);
+        session.save(row, true, effects(client));
+        shard.sessionQuota().count(client);
+        return client;
     }
 
     /** New sessions are numbered from there on. */
@@ -339,6 +386,7 @@ public final class Sessions {
         publishWill(client);
         deadlines.set(client.id, Long.MAX_VALUE);
         shard.clients().remove(client.id);
+        sinks.remove(client);
         DurableSession session = client.session;
         if (session != null) { // out of the trie, before anything may be refused
             client.session = null;
@@ -441,6 +489,14 @@ public final class Sessions {
         client.subscriber = new DurableSubscriber(shard.deliveryLoop(), client, session);
         count++;
         shard.metrics().sessions.incrementAndGet();
+        if (client.sink() != null) {
+            sinks.add(client);
+            if (!shard.settings().isExempt(client.id)) {
+                LOG.warn(
+                        "messages wait in {} for a sink that this node is not configured for: configure it, or end the queue with carillonctl session delete",
+                        client.id);
+            }
+        }
     }
 
     private ClientEffects effects(Client client) {

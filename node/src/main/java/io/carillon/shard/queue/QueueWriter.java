@@ -14,6 +14,7 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.Journal;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
@@ -96,28 +97,75 @@ public final class QueueWriter {
         }
         boolean atOnce = sequence != null && shard.settings().queue().dropOldest();
         shard.queues().begin(publication.message(), targets.size() > 1, atOnce);
-        List<Placed> placed = new ArrayList<>(targets.size());
-        boolean full = false;
+        Placing placing = new Placing(publication, targets.size(), receipt);
         for (Target[] chunk : targets.chunks()) {
             for (Target candidate : chunk) {
                 Target target = candidate.forPublisher(publication.publisherId());
                 if (target != null
                         && target.subscriber() instanceof DurableSubscriber subscriber
                         && !subscriber.session().ended()) {
-                    full |= !place(publication, target, subscriber, placed);
+                    placing.add(target, subscriber);
                 }
             }
         }
-        ReasonCode outcome = full ? ReasonCode.QUOTA_EXCEEDED : ReasonCode.SUCCESS;
-        if (placed.isEmpty()) {
-            tell(receipt, outcome);
+        if (placing.placed.isEmpty()) {
+            tell(receipt, placing.outcome);
             return;
         }
-        if (sequence != null) {
+        if (sequence != null && placing.outcome != Receipt.SINK_FULL) { // else it has to come again
             shard.queues().add(deduplication.takes(sequence, sharedFilter(member)));
         }
-        shard.metrics().queued.add(placed.size());
-        await(placed, new Told(receipt, outcome));
+        shard.metrics().queued.add(placing.placed.size());
+        await(placing.placed, new Told(placing.receipt, placing.outcome));
+    }
+
+    /** One publication on its way into the queues. */
+    private final class Placing {
+        private final Publication publication;
+        private final List<Placed> placed;
+        private @Nullable Receipt receipt;
+        private ReasonCode outcome = ReasonCode.SUCCESS;
+
+        Placing(Publication publication, int receivers, @Nullable Receipt receipt) {
+            this.publication = publication;
+            this.placed = new ArrayList<>(receivers);
+            this.receipt = receipt;
+        }
+
+        void add(Target target, DurableSubscriber subscriber) {
+            SinkQueue sink = subscriber.sink();
+            if (sink == null) {
+                boolean fits = place(publication, target, subscriber, placed);
+                outcome = fits || outcome.isError() ? outcome : ReasonCode.QUOTA_EXCEEDED;
+            } else if (sink.session.takes(
+                    publication.message().topic(), publication.publisherId())) {
+                add(sink, subscriber);
+            }
+        }
+
+        private void add(SinkQueue sink, DurableSubscriber subscriber) {
+            Client client = subscriber.client();
+            boolean crowded = subscriber.session().outbox().isCrowded();
+            sink.refusing &= crowded;
+            Queued queued = sink.refusing ? null : SinkWriter.offer(shard, client, publication);
+            if (queued != null) {
+                placed.add(new Placed(client, subscriber.session(), queued.seq()));
+                seen(publication, client);
+                if (crowded && receipt != null && SinkWriter.holdsBack(shard, sink)) {
+                    receipt = SinkWriter.delayed(shard, sink, receipt);
+                }
+                return;
+            }
+            shard.metrics().queueFull.increment();
+            drop(client, publication, publication.qos(), DropRecord.Reason.QUEUE_FULL);
+            if (receipt != null && SinkWriter.holdsBack(shard, sink)) {
+                sink.refusing = true;
+                sink.refused++;
+                outcome = Receipt.SINK_FULL;
+            } else {
+                sink.dropped++;
+            }
+        }
     }
 
     /** True if it is here by that way, or was and its receiver has it: then the receipt is told. */

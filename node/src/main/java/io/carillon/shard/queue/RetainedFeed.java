@@ -5,16 +5,19 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Author;
 import io.carillon.record.Queued;
 import io.carillon.record.RetainedRow;
 import io.carillon.retain.MissedTopics;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -227,6 +230,11 @@ public final class RetainedFeed implements Client.Feed {
     }
 
     private void queue(RetainedRow row, Subscription subscription) {
+        SinkQueue sink = client.sink();
+        if (sink != null) {
+            queue(row, sink);
+            return;
+        }
         QoS qos = row.qos().min(subscription.options().maximumQos());
         if (!qos.acknowledged() && !client.isConnected() && !shard.settings().qos0WhileOffline()) {
             shard.metrics().droppedOffline.increment();
@@ -249,6 +257,36 @@ public final class RetainedFeed implements Client.Feed {
             return;
         }
         shard.queues().add(session.row().session(), queued);
+        sendOnceStored(queued);
+    }
+
+    private void queue(RetainedRow row, SinkQueue sink) {
+        Author author = row.author();
+        String publisher = author == null ? null : author.clientId();
+        if (!sink.session.takes(row.message().topic(), publisher)) {
+            return;
+        }
+        shard.queues().begin(row.message(), false, false);
+        Queued queued =
+                SinkWriter.offer(
+                        shard,
+                        client,
+                        new Publication(
+                                row.message(),
+                                row.qos(),
+                                true,
+                                publisher,
+                                0,
+                                null,
+                                author == null ? null : author.principal()));
+        if (queued == null) {
+            sink.dropped++;
+        } else {
+            sendOnceStored(queued);
+        }
+    }
+
+    private void sendOnceStored(Queued queued) {
         shard.journal()
                 .whenDurable(
                         () -> {

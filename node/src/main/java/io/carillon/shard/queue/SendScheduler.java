@@ -7,6 +7,7 @@ import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.ShardStopped;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +34,11 @@ public final class SendScheduler {
                 shard.loop().atTurnEnd(this::run);
             }
             due.add(client);
+        } else {
+            SinkQueue sink = client.sink();
+            if (sink != null) {
+                sink.wake();
+            }
         }
     }
 

@@ -77,6 +77,11 @@ public final class Client implements Watcher.Party {
         return Objects.requireNonNull(subscriber, "no durable session");
     }
 
+    /** Null unless its session is a sink's. */
+    public @Nullable SinkQueue sink() {
+        return subscriber == null || session == null ? null : subscriber.sink();
+    }
+
     /** It does not get a message. */
     DropRecord decided(Topic topic, QoS qos, DropRecord.Reason reason, long nowMillis) {
         DropHistory ring = dropHistory;

@@ -1,13 +1,16 @@
 package io.carillon.shard.state;
 
 import io.carillon.session.DurableSession;
+import io.carillon.shard.api.SinkSession;
 import io.carillon.topic.Subscriber;
+import org.jspecify.annotations.Nullable;
 
 /** A durable session, as the topic trie and the delivery loops see it. */
 public final class DurableSubscriber implements Subscriber {
     private final int deliveryLoop;
     private final Client client;
     private final DurableSession session;
+    private final @Nullable SinkQueue sink;
     private volatile boolean online;
     private boolean left;
 
@@ -15,6 +18,16 @@ public final class DurableSubscriber implements Subscriber {
         this.deliveryLoop = deliveryLoop;
         this.client = client;
         this.session = session;
+        SinkSession stored =
+                client.id.startsWith(SinkSession.PREFIX)
+                        ? SinkSession.of(client.id, session.row().principal())
+                        : null;
+        this.sink = stored == null ? null : new SinkQueue(stored);
+    }
+
+    /** Null unless the session is a sink's; to be touched on its shard's loop only. */
+    public @Nullable SinkQueue sink() {
+        return sink;
     }
 
     /** The client; to be touched on its shard's loop only. */

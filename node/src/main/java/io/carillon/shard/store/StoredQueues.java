@@ -90,6 +90,15 @@ public final class StoredQueues implements QueueStore {
         sharedIn = -1;
     }
 
+    /** Stores an entry whose message is a copy of its own. */
+    public void addCopy(long session, Queued queued) {
+        Message atHand = shared;
+        shared = null;
+        add(session, queued);
+        shared = atHand;
+        bytes += atHand == null ? 0 : queued.bytes();
+    }
+
     /** The number of the message at hand in the open block; 0 if its entry is to hold it. */
     private int share() {
         Message message = shared;

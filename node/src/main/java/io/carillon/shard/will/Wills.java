@@ -86,7 +86,7 @@ public final class Wills {
                         row.clientId(),
                         0,
                         sequence(row),
-                        will.retain() ? row.principal() : null);
+                        will.retain() || shard.settings().hasSinks() ? row.principal() : null);
         shard.publisher().get().publish(publication, selection, shard.receipt(_ -> forget(row)));
     }
 

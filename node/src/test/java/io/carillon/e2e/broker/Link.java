@@ -18,6 +18,7 @@ public final class Link implements AutoCloseable {
     private final ServerSocket entrance;
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private volatile boolean mute;
+    private volatile boolean losesAnswers;
     private volatile CountDownLatch flow = new CountDownLatch(0);
 
     /** Opens a link; each connection to it becomes one to the target. */
@@ -42,6 +43,7 @@ public final class Link implements AutoCloseable {
         for (Socket socket = sockets.poll(); socket != null; socket = sockets.poll()) {
             reset(socket);
         }
+        losesAnswers = false;
     }
 
     /** Leads new connections elsewhere. */
@@ -52,6 +54,11 @@ public final class Link implements AutoCloseable {
     /** Loses from now on whatever is sent, as a cable does that is pulled. */
     public void mute() {
         mute = true;
+    }
+
+    /** Loses what the target sends until the next {@link #cut}. */
+    public void loseAnswers() {
+        losesAnswers = true;
     }
 
     /** Carries nothing until {@link #resume}: a client that doesn't read. */
@@ -81,8 +88,8 @@ public final class Link implements AutoCloseable {
                 sockets.add(near);
                 Socket far = new Socket(target.host(), target.port());
                 sockets.add(far);
-                Thread.ofVirtual().start(() -> copy(near, far));
-                Thread.ofVirtual().start(() -> copy(far, near));
+                Thread.ofVirtual().start(() -> copy(near, far, false));
+                Thread.ofVirtual().start(() -> copy(far, near, true));
             } catch (IOException e) {
                 // The link is closed or the target refuses: who connects has a deadline of its own.
                 cut();
@@ -90,7 +97,7 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    private void copy(Socket from, Socket to) {
+    private void copy(Socket from, Socket to, boolean answers) {
         byte[] chunk = new byte[16_384];
         try (from;
                 to) {
@@ -98,7 +105,7 @@ public final class Link implements AutoCloseable {
             OutputStream out = to.getOutputStream();
             for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
                 flow.await();
-                if (!mute) {
+                if (!mute && !(answers && losesAnswers)) {
                     out.write(chunk, 0, length);
                 }
             }

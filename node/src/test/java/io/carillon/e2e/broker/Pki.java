@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** An authority, a certificate for all servers and a client's, made for one test run. */
-final class Pki {
+public final class Pki {
     private final Path folder;
     private final X509Bundle authority;
     private final X509Bundle client;
@@ -21,7 +21,7 @@ final class Pki {
      *
      * @param addresses of the servers
      */
-    Pki(Path folder, List<String> addresses) {
+    public Pki(Path folder, List<String> addresses) {
         this.folder = folder;
         try {
             authority =
@@ -47,15 +47,15 @@ final class Pki {
         }
     }
 
-    Path authorityFile() {
+    public Path authorityFile() {
         return folder.resolve("ca.pem");
     }
 
-    Path certificateFile() {
+    public Path certificateFile() {
         return folder.resolve("server.pem");
     }
 
-    Path privateKeyFile() {
+    public Path privateKeyFile() {
         return folder.resolve("server.key");
     }
 

@@ -163,7 +163,16 @@ final class Tuning implements AutoCloseable {
                 owned(
                         TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
                                 DELETION_WINDOW_ENTRIES, DELETION_TRIGGER_ENTRIES, 0));
-        Options single = owned(new Options());
+        // Blocks of deleted tables leave the cache, and give their memory back. No setter either.
+        Properties uncache = new Properties();
+        uncache.setProperty("uncache_aggressiveness", "300");
+        Options single =
+                owned(
+                        new Options(
+                                db,
+                                owned(
+                                        ColumnFamilyOptions.getColumnFamilyOptionsFromProps(
+                                                uncache))));
         single.setTablePropertiesCollectorFactory(List.of(deletions));
         return new ColumnFamilyOptions(single);
     }

@@ -10,12 +10,12 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * @param <T> the answer
  */
-final class Sink<T> {
+final class AnswerStream<T> {
     private final ServerCallStreamObserver<T> call;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ready = lock.newCondition();
 
-    Sink(ServerCallStreamObserver<T> call) {
+    AnswerStream(ServerCallStreamObserver<T> call) {
         this.call = call;
     }
 

@@ -1,4 +1,4 @@
-package io.carillon.bridge;
+package io.carillon.remote;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

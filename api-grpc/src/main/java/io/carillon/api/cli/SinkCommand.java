@@ -1,0 +1,201 @@
+package io.carillon.api.cli;
+
+import com.google.protobuf.ByteString;
+import io.carillon.api.cli.output.Cell;
+import io.carillon.api.cli.output.Table;
+import io.carillon.api.cli.output.Texts;
+import io.carillon.api.v1.GetSinkSchemaRequest;
+import io.carillon.api.v1.GetSinkSchemaResponse;
+import io.carillon.api.v1.ListSinksRequest;
+import io.carillon.api.v1.ListSinksResponse;
+import io.carillon.api.v1.PauseSinkRequest;
+import io.carillon.api.v1.ResumeSinkRequest;
+import io.carillon.api.v1.Sink;
+import io.carillon.api.v1.SinkServiceGrpc;
+import io.carillon.api.v1.SinkServiceGrpc.SinkServiceBlockingStub;
+import io.carillon.api.v1.TestSinkRequest;
+import io.carillon.api.v1.TestSinkResponse;
+import io.grpc.Status;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Commands for sinks. */
+@Command(name = "sink", description = "Sinks to Kafka, PostgreSQL and web services.")
+final class SinkCommand {
+    @ParentCommand Carillonctl ctl;
+
+    @Command(description = "Lists the sinks, what waits for them, and why one fails.")
+    void list(@Mixin WatchOptions look) {
+        look.run(
+                ctl,
+                () -> {
+                    ListSinksResponse found = sinks();
+                    Table table =
+                            new Table(
+                                    "!SINK",
+                                    "KIND",
+                                    "STATE",
+                                    "WAITING",
+                                    "OLDEST",
+                                    "PASSED",
+                                    "DEAD",
+                                    "!PROBLEM");
+                    for (Sink sink : found.getSinksList()) {
+                        table.row(
+                                sink.getName(),
+                                sink.getKind(),
+                                state(sink.getState()),
+                                sink.getWaitingMessages(),
+                                sink.hasOldest() ? Texts.age(sink.getOldest()) : "",
+                                sink.getPassed(),
+                                sink.getDeadLetters(),
+                                sink.getProblem());
+                    }
+                    if (table.isEmpty() && ctl.out().isForPeople()) {
+                        ctl.out()
+                                .note("There are none; sinks.NAME in the configuration makes one.");
+                    }
+                    ctl.out().show(found, table);
+                });
+    }
+
+    @Command(
+            description = {
+                "Shows a sink with its queues.",
+                "What waits in one: carillonctl queue list '$sink/NAME/0'"
+            })
+    void show(@Mixin WatchOptions look, @Parameters(paramLabel = "SINK") String name) {
+        look.run(
+                ctl,
+                () -> {
+                    Sink sink = find(name);
+                    Table queues =
+                            new Table(
+                                    "!QUEUE",
+                                    "NODE",
+                                    "STATE",
+                                    "-SINCE",
+                                    "WAITING",
+                                    "BYTES",
+                                    "OLDEST",
+                                    "!PROBLEM");
+                    for (Sink.Queue queue : sink.getQueuesList()) {
+                        queues.row(
+                                queue.getClientId(),
+                                queue.getNode(),
+                                state(queue.getState()),
+                                queue.hasSince() ? Texts.time(queue.getSince()) : "",
+                                queue.getWaitingMessages(),
+                                Texts.bytes(queue.getWaitingBytes()),
+                                queue.hasOldest() ? Texts.age(queue.getOldest()) : "",
+                                queue.getProblem());
+                    }
+                    ctl.out().show(sink, details(sink), queues);
+                });
+    }
+
+    private static Table details(Sink sink) {
+        return Table.details()
+                .add("sink", sink.getName())
+                .add("target", (sink.getKind() + " " + sink.getTarget()).strip())
+                .add("topics", String.join(", ", sink.getTopicsList()))
+                .add("state", state(sink.getState()))
+                .add("passed on", sink.getPassed())
+                .add("retries", sink.getRetries())
+                .add("dead letters", sink.getDeadLetters())
+                .add("dropped when full", sink.getDropped())
+                .add("refused when full", sink.getRefused());
+    }
+
+    @Command(description = "Stops passing messages on; they wait until it is resumed.")
+    void pause(@Parameters(paramLabel = "SINK") String name) {
+        ctl.out()
+                .done(
+                        stub().pauseSink(PauseSinkRequest.newBuilder().setName(name).build()),
+                        "Sink " + name + " is paused; its messages wait.");
+    }
+
+    @Command(description = "Passes messages on again.")
+    void resume(@Parameters(paramLabel = "SINK") String name) {
+        ctl.out()
+                .done(
+                        stub().resumeSink(ResumeSinkRequest.newBuilder().setName(name).build()),
+                        "Sink " + name + " goes on.");
+    }
+
+    @Command(
+            description =
+                    "Writes one message to the target, and shows what that said. It stays there.")
+    void test(
+            @Parameters(paramLabel = "SINK") String name,
+            @Option(
+                            names = {"-t", "--topic"},
+                            paramLabel = "TOPIC",
+                            defaultValue = "carillon/test",
+                            description = "Its topic (${DEFAULT-VALUE}).")
+                    String topic,
+            @Option(
+                            names = {"-m", "--message"},
+                            paramLabel = "TEXT",
+                            defaultValue = "{}",
+                            description = "Its payload (${DEFAULT-VALUE}).")
+                    String payload) {
+        TestSinkResponse said =
+                stub().testSink(
+                                TestSinkRequest.newBuilder()
+                                        .setName(name)
+                                        .setTopic(topic)
+                                        .setPayload(ByteString.copyFromUtf8(payload))
+                                        .build());
+        ctl.out()
+                .done(
+                        said,
+                        "The target has it after %d ms: %s"
+                                .formatted(said.getMillis(), Cell.printable(said.getAnswer())));
+    }
+
+    @Command(description = "Prints the SQL that makes the tables of a sink for PostgreSQL.")
+    void schema(@Parameters(paramLabel = "SINK") String name) {
+        GetSinkSchemaResponse schema =
+                stub().getSinkSchema(GetSinkSchemaRequest.newBuilder().setName(name).build());
+        ctl.out().event(schema, schema.getSql().strip());
+    }
+
+    private Sink find(String name) {
+        List<Sink> all = sinks().getSinksList();
+        return all.stream()
+                .filter(sink -> sink.getName().equals(name))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                Status.NOT_FOUND
+                                        .withDescription(
+                                                "there is no sink "
+                                                        + name
+                                                        + "; there are "
+                                                        + all.stream().map(Sink::getName).toList())
+                                        .asRuntimeException());
+    }
+
+    private ListSinksResponse sinks() {
+        return stub().listSinks(ListSinksRequest.getDefaultInstance());
+    }
+
+    private static Cell state(Sink.State state) {
+        String word = state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return switch (state) {
+            case PASSING -> Cell.good(word);
+            case FAILING, NOT_CONFIGURED -> Cell.bad(word);
+            default -> Cell.notable(word);
+        };
+    }
+
+    private SinkServiceBlockingStub stub() {
+        return SinkServiceGrpc.newBlockingStub(ctl.calls());
+    }
+}

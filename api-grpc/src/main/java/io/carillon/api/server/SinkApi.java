@@ -1,0 +1,160 @@
+package io.carillon.api.server;
+
+import com.google.protobuf.util.Timestamps;
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.v1.GetSinkSchemaRequest;
+import io.carillon.api.v1.GetSinkSchemaResponse;
+import io.carillon.api.v1.ListSinksRequest;
+import io.carillon.api.v1.ListSinksResponse;
+import io.carillon.api.v1.PauseSinkRequest;
+import io.carillon.api.v1.PauseSinkResponse;
+import io.carillon.api.v1.ResumeSinkRequest;
+import io.carillon.api.v1.ResumeSinkResponse;
+import io.carillon.api.v1.Sink;
+import io.carillon.api.v1.SinkServiceGrpc.SinkServiceImplBase;
+import io.carillon.api.v1.TestSinkRequest;
+import io.carillon.api.v1.TestSinkResponse;
+import io.grpc.stub.StreamObserver;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The calls for sinks. Each node tells of the queues that it leads. */
+final class SinkApi extends SinkServiceImplBase {
+    private final NodeFanOut nodes;
+
+    SinkApi(NodeFanOut nodes) {
+        this.nodes = nodes;
+    }
+
+    @Override
+    public void listSinks(ListSinksRequest request, StreamObserver<ListSinksResponse> caller) {
+        Reply.one(
+                caller, () -> ListSinksResponse.newBuilder().addAllSinks(sinks().values()).build());
+    }
+
+    @Override
+    public void pauseSink(PauseSinkRequest request, StreamObserver<PauseSinkResponse> caller) {
+        Reply.one(
+                caller,
+                () -> {
+                    tellAllQueues(
+                            request.getName(),
+                            NodeQuestion.newBuilder().setPauseSink(request).build());
+                    return PauseSinkResponse.getDefaultInstance();
+                });
+    }
+
+    @Override
+    public void resumeSink(ResumeSinkRequest request, StreamObserver<ResumeSinkResponse> caller) {
+        Reply.one(
+                caller,
+                () -> {
+                    tellAllQueues(
+                            request.getName(),
+                            NodeQuestion.newBuilder().setResumeSink(request).build());
+                    return ResumeSinkResponse.getDefaultInstance();
+                });
+    }
+
+    @Override
+    public void testSink(TestSinkRequest request, StreamObserver<TestSinkResponse> caller) {
+        NodeQuestion question = NodeQuestion.newBuilder().setTestSink(request).build();
+        Reply.one(caller, () -> nodes.ask(nodes.self(), question).getSinkTested());
+    }
+
+    @Override
+    public void getSinkSchema(
+            GetSinkSchemaRequest request, StreamObserver<GetSinkSchemaResponse> caller) {
+        NodeQuestion question = NodeQuestion.newBuilder().setGetSinkSchema(request).build();
+        Reply.one(caller, () -> nodes.ask(nodes.self(), question).getSinkSchema());
+    }
+
+    private void tellAllQueues(String name, NodeQuestion question) throws Refused {
+        Map<String, Sink> sinks = sinks();
+        Sink sink = sinks.get(name);
+        if (sink == null) {
+            throw new Refused(
+                    Code.NOT_FOUND, "there is no sink " + name + "; there are " + sinks.keySet());
+        }
+        int told =
+                nodes.ask(question).understood().answers().values().stream()
+                        .mapToInt(NodeAnswer::getSinkQueues)
+                        .sum();
+        if (told < parallel(sink)) {
+            throw new Refused(
+                    Code.UNAVAILABLE,
+                    "only %d of the sink's %d queues have a leader that answers; try again"
+                            .formatted(told, parallel(sink)));
+        }
+    }
+
+    private Map<String, Sink> sinks() throws Refused {
+        NodeQuestion question =
+                NodeQuestion.newBuilder()
+                        .setListSinks(ListSinksRequest.getDefaultInstance())
+                        .build();
+        Map<String, Sink> all = new TreeMap<>();
+        for (NodeAnswer answer : nodes.ask(question).understood().answers().values()) {
+            answer.getSinks()
+                    .getSinksList()
+                    .forEach(sink -> all.merge(sink.getName(), sink, SinkApi::sum));
+        }
+        all.replaceAll((_, sink) -> summarized(sink));
+        return all;
+    }
+
+    /** A node that is configured for the sink knows its target. */
+    private static Sink sum(Sink one, Sink other) {
+        return (one.getKind().isEmpty() ? other : one)
+                .toBuilder()
+                        .setPassed(one.getPassed() + other.getPassed())
+                        .setRetries(one.getRetries() + other.getRetries())
+                        .setDeadLetters(one.getDeadLetters() + other.getDeadLetters())
+                        .setDropped(one.getDropped() + other.getDropped())
+                        .setRefused(one.getRefused() + other.getRefused())
+                        .clearQueues()
+                        .addAllQueues(one.getQueuesList())
+                        .addAllQueues(other.getQueuesList())
+                        .build();
+    }
+
+    private static Sink summarized(Sink sink) {
+        List<Sink.Queue> queues =
+                sink.getQueuesList().stream()
+                        .sorted(
+                                Comparator.comparingInt(
+                                                (Sink.Queue queue) -> queue.getClientId().length())
+                                        .thenComparing(Sink.Queue::getClientId))
+                        .toList();
+        Sink.Builder all =
+                sink.toBuilder()
+                        .clearQueues()
+                        .addAllQueues(queues)
+                        .setState(
+                                queues.size() < parallel(sink)
+                                        ? Sink.State.STARTING
+                                        : Sink.State.PASSING);
+        for (Sink.Queue queue : queues) {
+            all.setWaitingMessages(all.getWaitingMessages() + queue.getWaitingMessages())
+                    .setWaitingBytes(all.getWaitingBytes() + queue.getWaitingBytes());
+            if (queue.getStateValue() > all.getStateValue()) {
+                all.setState(queue.getState()).setProblem(queue.getProblem());
+            }
+        }
+        queues.stream()
+                .filter(Sink.Queue::hasOldest)
+                .map(Sink.Queue::getOldest)
+                .min(Timestamps.comparator())
+                .ifPresent(all::setOldest);
+        return all.build();
+    }
+
+    private static int parallel(Sink sink) {
+        return sink.getQueuesList().stream().mapToInt(Sink.Queue::getParallel).max().orElse(1);
+    }
+}

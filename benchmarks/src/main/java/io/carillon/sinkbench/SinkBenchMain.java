@@ -1,0 +1,164 @@
+package io.carillon.sinkbench;
+
+import com.sun.net.httpserver.HttpServer;
+import io.carillon.bench.cli.CommandLines;
+import io.carillon.bench.picture.Numbers;
+import io.carillon.bench.report.Machine;
+import io.carillon.compare.MarkdownTable;
+import io.carillon.compare.Project;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The program {@code sinks}. */
+@Command(
+        name = "sinks",
+        description =
+                "Measures sinks on one node and on three. It writes millions of messages: give it servers for tests.",
+        sortOptions = false,
+        exitCodeOnExecutionException = 2)
+public final class SinkBenchMain implements Callable<Integer> {
+    private static final double GAIN_MIN = 0.1;
+
+    @Option(
+            names = "--postgres",
+            paramLabel = "URL",
+            description = "postgresql://HOST:PORT/DATABASE?user=USER, without a password")
+    private String postgres = "";
+
+    @Option(
+            names = "--kafka",
+            paramLabel = "HOST:PORT",
+            description = "a broker that makes topics by itself")
+    private String kafka = "";
+
+    @Option(
+            names = "--messages",
+            paramLabel = "NUMBER",
+            description = "of each run (${DEFAULT-VALUE})")
+    private int messages = 400_000;
+
+    @Option(names = "--results", paramLabel = "FILE", description = "writes the table there too")
+    private String results = "";
+
+    private final MarkdownTable table =
+            new MarkdownTable(
+                    2,
+                    "target",
+                    "by",
+                    "per second",
+                    "CPU µs",
+                    "from a full queue: per second",
+                    "CPU µs");
+
+    public static void main(String[] words) {
+        System.exit(CommandLines.create(new SinkBenchMain()).execute(words));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Project project =
+                Project.of(Path.of(System.getProperty("carillon.benchmarks", "benchmarks")));
+        Files.createDirectories(project.work());
+        if (!kafka.isEmpty()) {
+            measure(project, "Kafka", "kafka.servers=" + kafka, "kafka.topic=" + PlainClients.NAME);
+            row(
+                    "Kafka",
+                    "kafka-clients from memory",
+                    warm(() -> PlainClients.kafka(kafka, messages)),
+                    null);
+        }
+        if (!postgres.isEmpty()) {
+            measure(
+                    project,
+                    "PostgreSQL",
+                    "postgres.url=" + postgres,
+                    "postgres.table=" + PlainClients.NAME);
+            row(
+                    "PostgreSQL",
+                    "JDBC batches from memory",
+                    warm(() -> PlainClients.postgres(postgres, messages)),
+                    null);
+        }
+        HttpServer web = webService();
+        try {
+            measure(
+                    project,
+                    "HTTP, arrays",
+                    "http.array=true",
+                    "http.url=http://127.0.0.1:" + web.getAddress().getPort());
+        } finally {
+            web.stop(0);
+        }
+        Machine machine = Machine.here();
+        String page =
+                "<!-- Written by benchmarks/sinks. -->%n%d cores of %s, %s. Generator and targets run on this machine.%n%n%s"
+                        .formatted(
+                                machine.cores(), machine.processor(), machine.jdk(), table.text());
+        System.out.print(page);
+        if (!results.isEmpty()) {
+            Files.writeString(Path.of(results), page);
+        }
+        return 0;
+    }
+
+    private void measure(Project project, String target, String... settings) throws Exception {
+        for (int nodes : new int[] {1, 3}) {
+            try (SinkRun run = new SinkRun(project, nodes, messages, settings)) {
+                row(
+                        target,
+                        nodes == 1 ? "one node" : "three nodes",
+                        warm(run::live),
+                        run.fromQueue());
+            }
+        }
+    }
+
+    /** Repeats a run for as long as it gets cheaper. */
+    private static Rate warm(Callable<Rate> run) throws Exception {
+        Rate before = run.call();
+        while (true) {
+            Rate now = run.call();
+            if (now.cpuMicros() >= before.cpuMicros() * (1 - GAIN_MIN)) {
+                return now;
+            }
+            before = now;
+        }
+    }
+
+    private void row(String target, String by, Rate whole, @Nullable Rate fromQueue) {
+        List<String> cells =
+                List.of(
+                        target,
+                        by,
+                        Numbers.brief(whole.perSecond()),
+                        Numbers.brief(whole.cpuMicros()),
+                        fromQueue == null ? "" : Numbers.brief(fromQueue.perSecond()),
+                        fromQueue == null ? "" : Numbers.brief(fromQueue.cpuMicros()));
+        System.err.println(String.join("  ", cells));
+        table.row(cells);
+    }
+
+    private static HttpServer webService() throws IOException {
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+                        exchange.sendResponseHeaders(204, -1);
+                    }
+                });
+        server.start();
+        return server;
+    }
+}

@@ -1,0 +1,108 @@
+package io.carillon.sinkbench;
+
+import io.carillon.compare.CompareException;
+import io.carillon.compare.Programs;
+import io.carillon.compare.Project;
+import io.carillon.nodes.Node;
+import io.carillon.nodes.Nodes;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Nodes with one sink, and 20 publishers of 64 bytes at QoS 1 that each have a subscriber too. */
+final class SinkRun implements AutoCloseable {
+    private static final int PUBLISHERS = 20;
+    private static final int SECONDS_MAX = 600;
+
+    private final Project project;
+    private final Nodes nodes;
+    private final int messages;
+    private long published;
+
+    SinkRun(Project project, int count, int messages, String... target)
+            throws CompareException, InterruptedException {
+        this.project = project;
+        this.messages = messages / PUBLISHERS * PUBLISHERS;
+        this.nodes =
+                Nodes.start(
+                        project,
+                        count,
+                        Stream.concat(Stream.of("topics=#"), Stream.of(target))
+                                .map("sinks.bench."::concat)
+                                .toArray(String[]::new));
+    }
+
+    /** From the first PUBLISH until the target has all. */
+    Rate live() throws Exception {
+        return Rate.of(
+                messages,
+                pids(),
+                () -> {
+                    publish();
+                    awaitPassed();
+                });
+    }
+
+    /** Passing on alone. */
+    Rate fromQueue() throws Exception {
+        ctl("pause");
+        publish();
+        double before = passed();
+        ctl("resume");
+        // Some are through by the time that the command has ended.
+        return Rate.of((int) (messages - (passed() - before)), pids(), this::awaitPassed);
+    }
+
+    private void publish() throws CompareException, InterruptedException {
+        String words =
+                "pairs --pairs %d --payload 64 --qos 1 --window 1000 --count %d --address %s"
+                        .formatted(PUBLISHERS, messages / PUBLISHERS, nodes.addresses());
+        Programs.output(
+                project.work(),
+                SECONDS_MAX,
+                Stream.concat(
+                                Stream.of(project.generator().toString()),
+                                Stream.of(words.split(" ")))
+                        .toList());
+        published += messages;
+    }
+
+    private void awaitPassed() throws CompareException, InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
+        while (passed() < published) {
+            if (System.nanoTime() - end > 0) {
+                throw new CompareException(
+                        "the sink does not pass all on; see the logs in " + project.work());
+            }
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+    }
+
+    private double passed() {
+        return nodes.all().stream()
+                .mapToDouble(node -> node.metric("carillon_sink_passed_total"))
+                .sum();
+    }
+
+    private void ctl(String command) throws CompareException, InterruptedException {
+        Programs.output(
+                project.work(),
+                SECONDS_MAX,
+                List.of(
+                        project.carillon().resolveSibling("carillonctl").toString(),
+                        "sink",
+                        command,
+                        "bench",
+                        "-a",
+                        nodes.all().getFirst().admin()));
+    }
+
+    private List<Long> pids() {
+        return nodes.all().stream().map(Node::pid).toList();
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}

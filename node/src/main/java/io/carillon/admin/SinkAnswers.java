@@ -1,0 +1,147 @@
+package io.carillon.admin;
+
+import com.google.rpc.Code;
+import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.Await;
+import io.carillon.api.Refused;
+import io.carillon.api.v1.GetSinkSchemaResponse;
+import io.carillon.api.v1.ListSinksResponse;
+import io.carillon.api.v1.Sink;
+import io.carillon.api.v1.TestSinkRequest;
+import io.carillon.api.v1.TestSinkResponse;
+import io.carillon.config.sink.PostgresConfig;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.SinkQueueInfo;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.sink.SinkStatus;
+import io.carillon.sink.SinkTargets;
+import io.carillon.sink.api.RecordRefused;
+import io.carillon.sink.postgres.PostgresTables;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** Sinks, as this node sees them. */
+public record SinkAnswers(
+        String node,
+        Map<String, SinkConfig> configs,
+        Map<String, SinkStatus> statuses,
+        SinkQueues queues,
+        InstantSource clock) {
+
+    ListSinksResponse list() throws Refused {
+        Map<String, Sink.Builder> all = new TreeMap<>();
+        configs.forEach((name, config) -> all.put(name, describe(config)));
+        for (SinkQueueInfo queue : Await.answer(queues.describe())) {
+            all.computeIfAbsent(
+                            queue.session().sink(),
+                            name -> Sink.newBuilder().setName(name).addAllTopics(queue.filters()))
+                    .addQueues(describe(queue));
+        }
+        return ListSinksResponse.newBuilder()
+                .addAllSinks(all.values().stream().map(Sink.Builder::build).toList())
+                .build();
+    }
+
+    private Sink.Builder describe(SinkConfig config) {
+        SinkStatus status = Objects.requireNonNull(statuses.get(config.name()));
+        return Sink.newBuilder()
+                .setName(config.name())
+                .setKind(config.target().kind())
+                .setTarget(config.target().address())
+                .addAllTopics(config.topics().stream().map(TopicFilter::text).toList())
+                .setPassed(status.passed())
+                .setRetries(status.retries())
+                .setDeadLetters(status.deadLetters())
+                .setDropped(status.dropped())
+                .setRefused(status.refused());
+    }
+
+    private Sink.Queue.Builder describe(SinkQueueInfo info) {
+        SinkSession session = info.session();
+        Sink.Queue.Builder queue =
+                Sink.Queue.newBuilder()
+                        .setClientId(session.clientId())
+                        .setNode(node)
+                        .setParallel(session.parallel())
+                        .setWaitingMessages(info.messages())
+                        .setWaitingBytes(info.bytes())
+                        .setState(Sink.State.STARTING);
+        if (info.oldestMillis() > 0) {
+            queue.setOldest(AdminViews.time(info.oldestMillis()));
+        }
+        SinkStatus status = statuses.get(session.sink());
+        if (status == null) {
+            return queue.setState(Sink.State.NOT_CONFIGURED)
+                    .setProblem(
+                            "node %s has no such sink; configure it, or: carillonctl session delete '%s'"
+                                    .formatted(node, session.clientId()));
+        }
+        status.condition(session.index())
+                .ifPresent(
+                        now ->
+                                queue.setState(
+                                                now.works()
+                                                        ? Sink.State.PASSING
+                                                        : Sink.State.FAILING)
+                                        .setProblem(now.problem())
+                                        .setSince(AdminViews.time(now.sinceMillis())));
+        return session.paused() ? queue.setState(Sink.State.PAUSED).clearSince() : queue;
+    }
+
+    /** How many of the sink's queues are here. */
+    int pause(String name, boolean paused) throws Refused {
+        return Await.answer(queues.pause(name, paused));
+    }
+
+    TestSinkResponse test(TestSinkRequest request) throws Refused {
+        SinkConfig config = config(request.getName());
+        long began = System.nanoTime();
+        try {
+            Message message =
+                    Message.of(Topic.of(request.getTopic()), request.getPayload().toByteArray());
+            String answer = SinkTargets.test(config, message, clock.millis());
+            return TestSinkResponse.newBuilder()
+                    .setAnswer(answer)
+                    .setMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began))
+                    .build();
+        } catch (InvalidTopic e) {
+            throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        } catch (RecordRefused e) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "the message would be a dead letter: " + e.getMessage());
+        } catch (IOException e) {
+            throw new Refused(Code.FAILED_PRECONDITION, String.valueOf(e.getMessage()));
+        }
+    }
+
+    GetSinkSchemaResponse schema(String name) throws Refused {
+        if (!(config(name).target() instanceof PostgresConfig postgres)) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "sink " + name + " has no tables: it is not for PostgreSQL");
+        }
+        return GetSinkSchemaResponse.newBuilder()
+                .setSql(new PostgresTables(postgres).schema())
+                .build();
+    }
+
+    private SinkConfig config(String name) throws Refused {
+        SinkConfig config = configs.get(name);
+        if (config == null) {
+            throw new Refused(
+                    Code.NOT_FOUND,
+                    "node " + node + " has no sink " + name + "; it has " + configs.keySet());
+        }
+        return config;
+    }
+}

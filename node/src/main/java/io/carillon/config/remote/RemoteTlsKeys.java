@@ -1,0 +1,110 @@
+package io.carillon.config.remote;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+import io.carillon.pem.KeyPassword;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The keys {@code SECTION.NAME.tls.*}. */
+public final class RemoteTlsKeys {
+    private final KeyGroup keys = new KeyGroup();
+    private final String owner;
+    private final Key<Boolean> enabled;
+    private final Key<Path> ca;
+    private final Key<Path> certificate;
+    private final Key<Path> privateKey;
+    private final Key<String> privateKeyPassword;
+    private final Key<Boolean> verifyHost;
+
+    /**
+     * Declares them.
+     *
+     * @param owner what one entry of the section is called
+     * @param server what the other side is called
+     */
+    public RemoteTlsKeys(String section, String owner, String server) {
+        String prefix = section + ".*.tls.";
+        this.owner = owner;
+        enabled =
+                keys.add(
+                        new Key<>(
+                                prefix + "enabled",
+                                Types.BOOLEAN,
+                                "false",
+                                "true",
+                                Key.Kind.PLAIN,
+                                "Whether it connects by TLS; false if absent"));
+        ca =
+                keys.optional(
+                        prefix + "ca",
+                        Types.PATH,
+                        "remote-ca.pem",
+                        "PEM file of who signs "
+                                + server
+                                + "'s certificate; without it those that Java knows");
+        certificate =
+                keys.optional(
+                        prefix + "certificate",
+                        Types.PATH,
+                        owner + ".pem",
+                        "PEM file of the certificate by which this broker proves itself, with its chain");
+        privateKey =
+                keys.optional(
+                        prefix + "privateKey",
+                        Types.PATH,
+                        owner + ".key",
+                        "PEM file of that certificate's private key");
+        privateKeyPassword = keys.privateKeyPassword(prefix);
+        verifyHost =
+                keys.of(
+                        prefix + "verifyHost",
+                        Types.BOOLEAN,
+                        "true",
+                        "Whether "
+                                + server
+                                + "'s certificate has to be for its configured address");
+    }
+
+    public KeyGroup group() {
+        return keys;
+    }
+
+    /**
+     * TLS of one entry; empty for none.
+     *
+     * @param implied true if its address asks for TLS
+     */
+    public Optional<RemoteTlsConfig> from(
+            Values values, String name, boolean implied, Problems problems) {
+        if (!implied && !values.find(enabled, enabled.path(name)).orElseThrow()) {
+            for (Key<?> key : List.of(ca, certificate, privateKey, privateKeyPassword)) {
+                String path = key.path(name);
+                if (values.isGiven(path)) {
+                    problems.add(
+                            values.origin(path), path + " needs " + enabled.path(name) + ": true");
+                }
+            }
+            return Optional.empty();
+        }
+        Optional<Path> own = values.file(certificate, certificate.path(name), problems);
+        Optional<Path> key = values.file(privateKey, privateKey.path(name), problems);
+        if (own.isPresent() != key.isPresent()) {
+            problems.add(
+                    "%s %s needs both %s and %s, or neither"
+                            .formatted(owner, name, certificate.path(name), privateKey.path(name)));
+        }
+        String password = privateKeyPassword.path(name);
+        return Optional.of(
+                new RemoteTlsConfig(
+                        values.file(ca, ca.path(name), problems),
+                        own,
+                        key,
+                        new KeyPassword(values.find(privateKeyPassword, password), password),
+                        values.find(verifyHost, verifyHost.path(name)).orElseThrow()));
+    }
+}

@@ -1,0 +1,108 @@
+package io.carillon.config.schema;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The type of a key whose value has names of the user's choice: a mapping in a file, and {@code
+ * name=value} with commas between them elsewhere.
+ *
+ * @param names the form of a name
+ * @param form the same in words
+ */
+public record Mapping<T>(Pattern names, String form, ValueType<T> values)
+        implements ValueType<Map<String, T>> {
+
+    @Override
+    public Map<String, T> parse(String text) throws InvalidValue {
+        Map<String, T> entries = new LinkedHashMap<>();
+        for (String item : Items.split(text)) {
+            String[] halves = item.split("=", 2);
+            String name = halves[0].strip();
+            if (halves.length < 2) {
+                throw new InvalidValue(Types.quote(name) + " is not NAME=VALUE");
+            }
+            if (!names.matcher(name).matches()) {
+                throw new InvalidValue(Types.quote(name) + " is not " + form);
+            }
+            if (entries.put(name, values.parse(halves[1].strip())) != null) {
+                throw new InvalidValue(Types.quote(name) + " is given twice");
+            }
+        }
+        return Collections.unmodifiableMap(entries);
+    }
+
+    @Override
+    public String format(Map<String, T> value) {
+        return Items.join(
+                ", ",
+                value.entrySet().stream()
+                        .map(each -> each.getKey() + "=" + values.format(each.getValue()))
+                        .toList());
+    }
+
+    @Override
+    public List<String> takes() {
+        return values.takes().stream().map(each -> "NAME=" + each + ", or several").toList();
+    }
+
+    /**
+     * Makes one setting of the entries of each mapping in a file; names a wrong one by its line.
+     */
+    public static List<Setting> gather(List<Setting> settings, KeyTable table, Problems problems) {
+        List<Setting> gathered = new ArrayList<>();
+        Map<String, List<Setting>> mappings = new LinkedHashMap<>();
+        for (Setting setting : settings) {
+            String path = mappingAbove(setting.path(), table);
+            if (path == null) {
+                gathered.add(setting);
+            } else {
+                mappings.computeIfAbsent(path, _ -> new ArrayList<>()).add(setting);
+            }
+        }
+        mappings.forEach(
+                (path, entries) ->
+                        join(table.find(path).orElseThrow(), path, entries, problems)
+                                .ifPresent(gathered::add));
+        return gathered;
+    }
+
+    private static @Nullable String mappingAbove(String path, KeyTable table) {
+        for (int dot = path.indexOf('.'); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            String above = path.substring(0, dot);
+            if (table.find(above).filter(key -> key.type() instanceof Mapping<?>).isPresent()) {
+                return above;
+            }
+        }
+        return null;
+    }
+
+    private static Optional<Setting> join(
+            Key<?> key, String path, List<Setting> entries, Problems problems) {
+        List<String> items = new ArrayList<>();
+        Map<String, Origin> origins = new HashMap<>();
+        for (Setting entry : entries) {
+            String name = entry.path().substring(path.length() + 1);
+            String item = name + "=" + Objects.toString(entry.text(), "");
+            try {
+                var _ = key.type().parse(Items.join(",", List.of(item)));
+                items.add(item);
+                origins.put(name, entry.origin());
+            } catch (InvalidValue e) {
+                problems.add(entry.origin(), entry.path() + ": " + e.getMessage());
+            }
+        }
+        Origin origin = new Origin(entries.getFirst().origin().text(), origins);
+        return items.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Setting(path, Items.join(",", items), origin));
+    }
+}

@@ -1,0 +1,147 @@
+package io.carillon.config.sink;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Mapping;
+import io.carillon.config.schema.Types;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A web service.
+ *
+ * @param array true for a JSON array of messages in each request, false for one message
+ * @param body of a request, or of an element of the array; empty for the standard one
+ * @param tokenHeader carries a password that has no user
+ */
+public record HttpConfig(
+        URI url,
+        boolean array,
+        Optional<Template> body,
+        Map<String, Template> headers,
+        String tokenHeader)
+        implements TargetConfig {
+    private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9-]{1,64}");
+    private static final Pattern OWN_HEADERS =
+            Pattern.compile(
+                    "(?i)connection|content-length|expect|host|upgrade|transfer-encoding|idempotency-key");
+    private static final Pattern HEADER_TEXT = Pattern.compile("[ -~]*");
+    private static final String EXAMPLE = "https://example.org/mqtt";
+
+    static final KeyGroup KEYS = new KeyGroup();
+
+    private static final Key<URI> URL =
+            KEYS.optional(
+                    "sinks.*.http.url",
+                    new TargetUrl(List.of("https", "http"), EXAMPLE),
+                    EXAMPLE,
+                    "Where messages are posted");
+    private static final Key<Boolean> ARRAY =
+            KEYS.of(
+                    "sinks.*.http.array",
+                    Types.BOOLEAN,
+                    "false",
+                    "Whether a request has a JSON array of messages instead of one");
+    private static final Key<Template> BODY =
+            KEYS.optional(
+                    "sinks.*.http.body",
+                    Template.BODY,
+                    "{\"celsius\": ${payload.temperature}}",
+                    "Template of the body, or of each element; without it the payload, or all fields");
+    private static final Key<Map<String, Template>> HEADERS =
+            KEYS.optional(
+                    "sinks.*.http.headers",
+                    new Mapping<>(HEADER, "the name of a header", Template.TYPE),
+                    "X-Device=${client}",
+                    "Templates of more headers, by name");
+    private static final Key<String> TOKEN_HEADER =
+            KEYS.of(
+                    "sinks.*.http.tokenHeader",
+                    Types.text(HEADER, "the name of a header"),
+                    "Authorization",
+                    "Carries a password that has no user: this one as a bearer token, any other as it is");
+
+    static boolean asksForTls(SinkValues sink) {
+        return sink.find(URL).filter(url -> url.getScheme().equals("https")).isPresent();
+    }
+
+    static Optional<TargetConfig> from(SinkValues sink, SinkLogin login) {
+        sink.find(URL).ifPresent(url -> checkUrl(sink, url, login));
+        sink.entries(HEADERS).forEach((name, value) -> checkHeader(sink, name, value));
+        if (sink.get(ARRAY)
+                && sink.find(BODY)
+                        .filter(body -> !body.isJson() && body.onlyField() == null)
+                        .isPresent()) {
+            sink.refuse(BODY, "has to be JSON or one field, since it is an element of an array");
+        }
+        if (OWN_HEADERS.matcher(sink.get(TOKEN_HEADER)).matches()) {
+            sink.refuse(TOKEN_HEADER, "is set by the sink itself; choose another");
+        }
+        return sink.require(URL)
+                .map(
+                        url ->
+                                new HttpConfig(
+                                        url,
+                                        sink.get(ARRAY),
+                                        sink.find(BODY),
+                                        sink.entries(HEADERS),
+                                        sink.get(TOKEN_HEADER)));
+    }
+
+    private static void checkUrl(SinkValues sink, URI url, SinkLogin login) {
+        if (url.getHost() == null || url.getUserInfo() != null) {
+            sink.refuse(URL, "needs a host, and no user before it; that is " + sink.path("user"));
+        }
+        if (login.tls().isPresent() && !asksForTls(sink)) {
+            sink.refuse(URL, "has to begin with https://, since " + sink.path("tls") + " is set");
+        }
+        if (login.tls().filter(tls -> !tls.verifyHost()).isPresent()) {
+            sink.refuse(
+                    URL,
+                    "has to name the host of the certificate: "
+                            + sink.path("tls.verifyHost")
+                            + " can't be false for HTTP");
+        }
+    }
+
+    private static void checkHeader(SinkValues sink, String name, Template value) {
+        String cause = null;
+        if (OWN_HEADERS.matcher(name).matches()) {
+            cause = "is set by the sink itself; leave it out";
+        } else if (name.equalsIgnoreCase("Authorization")) {
+            cause =
+                    "is a secret, which would be shown; use "
+                            + sink.path("password")
+                            + " or passwordFile";
+        } else if (!HEADER_TEXT.matcher(String.join("", value.texts())).matches()) {
+            cause = "has characters outside ASCII, which no header may";
+        } else if (sink.get(ARRAY) && !value.fields().isEmpty()) {
+            cause = "has a field of a message, and a request has many; put it into the body";
+        }
+        if (cause != null) {
+            sink.problems()
+                    .add(
+                            sink.origin(HEADERS).of(name),
+                            HEADERS.path(sink.name()) + "." + name + " " + cause);
+        }
+    }
+
+    @Override
+    public String kind() {
+        return "http";
+    }
+
+    @Override
+    public boolean takesBatches() {
+        return array;
+    }
+
+    /** Without the query, where services take their keys. */
+    @Override
+    public String address() {
+        return url.getScheme() + "://" + url.getRawAuthority() + url.getRawPath();
+    }
+}

@@ -1,0 +1,208 @@
+package io.carillon.config.sink;
+
+import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Mapping;
+import io.carillon.config.schema.Origin;
+import io.carillon.config.schema.ServiceUrl;
+import io.carillon.config.schema.Types;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Topics of Kafka.
+ *
+ * @param positionsTopic the compacted topic that says how far each queue was passed on
+ * @param tokenUrl where {@link Sasl#OAUTHBEARER} gets its tokens
+ * @param properties of Kafka's clients, passed through
+ */
+public record KafkaConfig(
+        List<BindAddress> servers,
+        Template topic,
+        Template key,
+        Template value,
+        Map<String, Template> headers,
+        Compression compression,
+        Sasl sasl,
+        Optional<URI> tokenUrl,
+        String positionsTopic,
+        Map<String, String> properties)
+        implements TargetConfig {
+
+    /** Of record batches. */
+    public enum Compression {
+        NONE,
+        LZ4,
+        ZSTD,
+        GZIP,
+        SNAPPY
+    }
+
+    /** The mechanism of the log-in. */
+    public enum Sasl {
+        NONE,
+        PLAIN,
+        SCRAM_SHA_256,
+        SCRAM_SHA_512,
+        OAUTHBEARER
+    }
+
+    /** What the promise of exactly once rests on. */
+    private static final Set<String> FIXED =
+            Set.of(
+                    "acks",
+                    "enable.idempotence",
+                    "transactional.id",
+                    "isolation.level",
+                    "bootstrap.servers",
+                    "key.serializer",
+                    "value.serializer");
+
+    private static final Pattern SECRET =
+            Pattern.compile(".*(password|secret|jaas\\.config|keystore\\.key).*");
+    private static final Pattern NAME_CHARACTERS = Pattern.compile("[A-Za-z0-9._-]*");
+
+    static final KeyGroup KEYS = new KeyGroup();
+
+    private static final Key<List<BindAddress>> SERVERS =
+            KEYS.optional(
+                    "sinks.*.kafka.servers",
+                    Types.list(Types.REACHABLE),
+                    "kafka-1:9092, kafka-2:9092",
+                    "HOST:PORT of some of Kafka's brokers");
+    private static final Key<Template> TOPIC =
+            KEYS.of("sinks.*.kafka.topic", Template.TYPE, "mqtt", "Template of a record's topic");
+    private static final Key<Template> KEY =
+            KEYS.of(
+                    "sinks.*.kafka.key",
+                    Template.BODY,
+                    "${topic}",
+                    "Template of its key, which chooses the partition");
+    private static final Key<Template> VALUE =
+            KEYS.of("sinks.*.kafka.value", Template.BODY, "${payload}", "Template of its value");
+    private static final Key<Map<String, Template>> HEADERS =
+            KEYS.optional(
+                    "sinks.*.kafka.headers",
+                    new Mapping<>(
+                            Pattern.compile("\\P{Cntrl}{1,256}"),
+                            "the name of a header",
+                            Template.TYPE),
+                    "client=${client}",
+                    "Templates of its headers, by name");
+    private static final Key<Compression> COMPRESSION =
+            KEYS.of(
+                    "sinks.*.kafka.compression",
+                    Types.choice(Compression.class),
+                    "none",
+                    "Compression: none, lz4, zstd, gzip or snappy");
+    private static final Key<Sasl> SASL =
+            KEYS.of(
+                    "sinks.*.kafka.sasl",
+                    Types.choice(Sasl.class),
+                    "none",
+                    "Log-in with user and password: none, plain, scram-sha-256, scram-sha-512 or oauthbearer");
+    private static final Key<URI> TOKEN_URL =
+            KEYS.optional(
+                    "sinks.*.kafka.tokenUrl",
+                    ServiceUrl.TYPE,
+                    "https://login.example.org/token",
+                    "For oauthbearer: gives tokens for user and password as client id and secret");
+    private static final Key<String> POSITIONS =
+            KEYS.of(
+                    "sinks.*.kafka.positionsTopic",
+                    Types.text(
+                            Pattern.compile("[A-Za-z0-9._-]{1,249}"), "the name of a Kafka topic"),
+                    "carillon-positions",
+                    "Compacted topic that says how far each queue was passed on; made if it isn't there");
+    private static final Key<Map<String, String>> PROPERTIES =
+            KEYS.optional(
+                    "sinks.*.kafka.properties",
+                    new Mapping<>(
+                            Pattern.compile("[a-z][a-z0-9._-]*"),
+                            "the name of a setting of Kafka's producer",
+                            Types.text(Pattern.compile("\\P{Cntrl}*"), "one line")),
+                    "max.request.size=16777216",
+                    "Settings of Kafka's producer, by name");
+
+    static Optional<TargetConfig> from(SinkValues sink, SinkLogin login) {
+        check(sink, login);
+        return sink.require(SERVERS)
+                .map(
+                        servers ->
+                                new KafkaConfig(
+                                        servers,
+                                        sink.get(TOPIC),
+                                        sink.get(KEY),
+                                        sink.get(VALUE),
+                                        sink.entries(HEADERS),
+                                        sink.get(COMPRESSION),
+                                        sink.get(SASL),
+                                        sink.find(TOKEN_URL),
+                                        sink.get(POSITIONS),
+                                        sink.entries(PROPERTIES)));
+    }
+
+    private static void check(SinkValues sink, SinkLogin login) {
+        if (sink.get(TOPIC).source().isEmpty()
+                || !NAME_CHARACTERS.matcher(String.join("", sink.get(TOPIC).texts())).matches()) {
+            sink.refuse(
+                    TOPIC,
+                    "is no name of a Kafka topic, which has letters, digits, '.', '_' and '-'");
+        }
+        boolean logsIn = sink.get(SASL) != Sasl.NONE;
+        if (logsIn && (login.user().isEmpty() || !login.hasPassword())) {
+            sink.refuse(
+                    SASL,
+                    "needs "
+                            + sink.path("user")
+                            + ", and "
+                            + sink.path("password")
+                            + " or passwordFile");
+        } else if (!logsIn && (login.user().isPresent() || login.hasPassword())) {
+            sink.problems()
+                    .add(
+                            "sink "
+                                    + sink.name()
+                                    + " has a user or password: "
+                                    + SASL.path(sink.name())
+                                    + " has to say how it logs in");
+        }
+        if (sink.get(SASL) == Sasl.OAUTHBEARER) {
+            var _ = sink.require(TOKEN_URL);
+        }
+        for (String property : sink.entries(PROPERTIES).keySet()) {
+            Origin origin = sink.origin(PROPERTIES).of(property);
+            String path = PROPERTIES.path(sink.name()) + "." + property;
+            if (FIXED.contains(property)) {
+                sink.problems().add(origin, path + " is set by the sink itself; leave it out");
+            } else if (SECRET.matcher(property).matches()) {
+                sink.problems()
+                        .add(
+                                origin,
+                                path
+                                        + " is a secret, which would be shown; use "
+                                        + sink.path("password")
+                                        + " or "
+                                        + sink.path("tls"));
+            }
+        }
+    }
+
+    @Override
+    public String kind() {
+        return "kafka";
+    }
+
+    @Override
+    public String address() {
+        return servers.stream().map(BindAddress::toString).collect(Collectors.joining(","))
+                + ", topic "
+                + topic.source();
+    }
+}

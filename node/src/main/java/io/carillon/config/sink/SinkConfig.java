@@ -1,0 +1,40 @@
+package io.carillon.config.sink;
+
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A sink.
+ *
+ * @param retained whether a new filter brings the retained messages
+ * @param parallel how many queues a new sink has
+ * @param queueMessagesMax of each queue
+ * @param queueBytesMax of each queue
+ * @param deadLetters where a message goes that the target refuses for good
+ * @param timeoutMillis for one answer of the target
+ */
+public record SinkConfig(
+        String name,
+        List<TopicFilter> topics,
+        boolean retained,
+        int parallel,
+        WhenFull whenFull,
+        long queueMessagesMax,
+        long queueBytesMax,
+        Batch batch,
+        Optional<Topic> deadLetters,
+        long retryMillisMax,
+        long timeoutMillis,
+        SinkLogin login,
+        TargetConfig target) {
+    public static final int PARALLEL_MAX = 32;
+
+    /**
+     * What is written to the target in one go.
+     *
+     * @param ageMillisMax how long the first message waits for more
+     */
+    public record Batch(int messagesMax, long bytesMax, long ageMillisMax) {}
+}

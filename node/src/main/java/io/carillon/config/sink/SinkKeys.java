@@ -1,0 +1,248 @@
+package io.carillon.config.sink;
+
+import io.carillon.config.remote.RemoteTlsKeys;
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Section;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
+import io.carillon.config.schema.ValueType;
+import io.carillon.config.schema.Values;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The keys {@code sinks.NAME.*} that all targets have, and what must hold among them. */
+public final class SinkKeys {
+    private static final ValueType<TopicFilter> FILTER = new FilterType();
+
+    private static final KeyGroup KEYS = new KeyGroup();
+
+    private static final Key<List<TopicFilter>> TOPICS =
+            KEYS.optional(
+                    "sinks.*.topics",
+                    Types.list(FILTER),
+                    "sensors/#",
+                    "Topic filters of the messages that it passes on");
+    private static final Key<Boolean> RETAINED =
+            KEYS.of(
+                    "sinks.*.retained",
+                    Types.BOOLEAN,
+                    "false",
+                    "Whether a new filter begins with the messages that are retained");
+    private static final Key<Integer> PARALLEL =
+            KEYS.of(
+                    "sinks.*.parallel",
+                    Types.integer(1, SinkConfig.PARALLEL_MAX),
+                    "1",
+                    "Queues that share its topics and are passed on side by side; fixed at its first start");
+    private static final Key<WhenFull> WHEN_FULL =
+            KEYS.of(
+                    "sinks.*.whenFull",
+                    Types.choice(WhenFull.class),
+                    "slow",
+                    "At a full queue: slow (publishers are held back) or drop (the sink misses messages)");
+    private static final Key<Integer> QUEUE_MESSAGES_MAX =
+            KEYS.of(
+                    "sinks.*.queue.maxMessages",
+                    Types.integer(1, 1_000_000_000),
+                    "10000000",
+                    "Most messages that wait in each queue, on disk");
+    private static final Key<Long> QUEUE_BYTES_MAX =
+            KEYS.of(
+                    "sinks.*.queue.maxBytes",
+                    Units.bytes("1KiB", "1TiB"),
+                    "1GiB",
+                    "Most bytes that wait in each queue");
+    private static final Key<Integer> BATCH_MESSAGES_MAX =
+            KEYS.of(
+                    "sinks.*.batch.maxMessages",
+                    Types.integer(1, 50_000),
+                    "5000",
+                    "Most messages in one transaction or array");
+    private static final Key<Long> BATCH_BYTES_MAX =
+            KEYS.of(
+                    "sinks.*.batch.maxBytes",
+                    Units.bytes("1KiB", "64MiB"),
+                    "1MiB",
+                    "From so many bytes on it takes no more");
+    private static final Key<Long> BATCH_AGE_MAX =
+            KEYS.of(
+                    "sinks.*.batch.maxAge",
+                    Units.millis("0", "1m"),
+                    "20ms",
+                    "How long a message waits for others to go with");
+    private static final Key<String> DEAD_LETTERS =
+            KEYS.optional(
+                    "sinks.*.deadLetters",
+                    Types.text(
+                            Pattern.compile("[^#+\\p{Cntrl}]{1,256}"), "a topic without wildcards"),
+                    "sinks/history/refused",
+                    "Topic for messages that the target refuses for good; without it they are dropped");
+    private static final Key<Long> TIMEOUT =
+            KEYS.of(
+                    "sinks.*.timeout",
+                    Units.millis("1s", "10m"),
+                    "30s",
+                    "Longest wait for an answer of the target");
+    private static final Key<Long> RETRY_MAX =
+            KEYS.of(
+                    "sinks.*.maxRetryDelay",
+                    Units.millis("1s", "1d"),
+                    "30s",
+                    "Longest time until it tries again; the first is a second");
+    private static final Key<String> USER =
+            KEYS.optional(
+                    "sinks.*.user",
+                    Types.text(
+                            Pattern.compile("\\P{Cntrl}{1,256}"),
+                            "a user name of 1 to 256 characters"),
+                    "carillon",
+                    "User name at the target");
+    private static final Key<String> PASSWORD =
+            KEYS.add(
+                    new Key<>(
+                            "sinks.*.password",
+                            Types.text(
+                                    Pattern.compile("(?s).+"),
+                                    "a password of at least one character"),
+                            null,
+                            "secret",
+                            Key.Kind.SECRET,
+                            "Its password or token; better given by the environment"));
+    private static final Key<Path> PASSWORD_FILE =
+            KEYS.optional(
+                    "sinks.*.passwordFile",
+                    Types.PATH,
+                    "history-password",
+                    "File with it instead, read at each connection");
+    private static final RemoteTlsKeys TLS = new RemoteTlsKeys("sinks", "sink", "the target");
+
+    public static final Section SECTION =
+            Section.of(
+                    "sinks",
+                    "Where messages are passed on to, by a name. Each has one of postgres, kafka and http.",
+                    KEYS,
+                    TLS.group(),
+                    PostgresConfig.KEYS,
+                    KafkaConfig.KEYS,
+                    HttpConfig.KEYS);
+
+    private SinkKeys() {}
+
+    /** The sinks, in the order in which they are given. */
+    public static Map<String, SinkConfig> from(Values values, Problems problems) {
+        Map<String, SinkConfig> sinks = new LinkedHashMap<>();
+        for (String name : values.names("sinks")) {
+            one(new SinkValues(name, values, problems)).ifPresent(sink -> sinks.put(name, sink));
+        }
+        return Collections.unmodifiableMap(sinks);
+    }
+
+    /** False for the keys of other targets than the sink's. */
+    public static boolean applies(Key<?> key, SinkConfig sink) {
+        return KEYS.contains(key)
+                || TLS.group().contains(key)
+                || key.path().startsWith("sinks.*." + sink.target().kind() + ".");
+    }
+
+    private static Optional<SinkConfig> one(SinkValues sink) {
+        Optional<List<TopicFilter>> topics = sink.require(TOPICS);
+        SinkLogin login = login(sink);
+        Optional<TargetConfig> target = target(sink, login);
+        if (topics.isEmpty() || target.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new SinkConfig(
+                        sink.name(),
+                        topics.get(),
+                        sink.get(RETAINED),
+                        sink.get(PARALLEL),
+                        sink.get(WHEN_FULL),
+                        sink.get(QUEUE_MESSAGES_MAX),
+                        sink.get(QUEUE_BYTES_MAX),
+                        new SinkConfig.Batch(
+                                sink.get(BATCH_MESSAGES_MAX),
+                                sink.get(BATCH_BYTES_MAX),
+                                sink.get(BATCH_AGE_MAX)),
+                        sink.find(DEAD_LETTERS).map(Topic::of),
+                        sink.get(RETRY_MAX),
+                        sink.get(TIMEOUT),
+                        login,
+                        target.get()));
+    }
+
+    private static SinkLogin login(SinkValues sink) {
+        Optional<Path> file =
+                sink.values().file(PASSWORD_FILE, PASSWORD_FILE.path(sink.name()), sink.problems());
+        if (file.isPresent() && sink.find(PASSWORD).isPresent()) {
+            sink.refuse(
+                    PASSWORD_FILE,
+                    "and " + PASSWORD.path(sink.name()) + " are both set; leave one out");
+        }
+        return new SinkLogin(
+                sink.find(USER),
+                sink.find(PASSWORD),
+                file,
+                TLS.from(sink.values(), sink.name(), HttpConfig.asksForTls(sink), sink.problems()));
+    }
+
+    private static Optional<TargetConfig> target(SinkValues sink, SinkLogin login) {
+        long given =
+                Stream.of(PostgresConfig.KEYS, KafkaConfig.KEYS, HttpConfig.KEYS)
+                        .filter(sink::hasAny)
+                        .count();
+        if (given != 1) {
+            sink.problems()
+                    .add(
+                            "sink %s needs one target, not %d: %s, kafka.servers or http.url"
+                                    .formatted(sink.name(), given, sink.path("postgres.url")));
+            return Optional.empty();
+        }
+        if (sink.hasAny(PostgresConfig.KEYS)) {
+            return PostgresConfig.from(sink);
+        }
+        return sink.hasAny(KafkaConfig.KEYS)
+                ? KafkaConfig.from(sink, login)
+                : HttpConfig.from(sink, login);
+    }
+
+    private static final class FilterType implements ValueType<TopicFilter> {
+        @Override
+        public TopicFilter parse(String text) throws InvalidValue {
+            try {
+                TopicFilter filter = TopicFilter.of(text);
+                if (filter.isShared()) {
+                    throw new InvalidValue(
+                            Types.quote(text)
+                                    + " is a shared subscription; a sink shares its work by parallel");
+                }
+                return filter;
+            } catch (InvalidTopic e) {
+                throw new InvalidValue(
+                        Types.quote(text) + " is no topic filter: " + e.getMessage());
+            }
+        }
+
+        @Override
+        public String format(TopicFilter value) {
+            return value.text();
+        }
+
+        @Override
+        public List<String> takes() {
+            return List.of("a topic filter");
+        }
+    }
+}

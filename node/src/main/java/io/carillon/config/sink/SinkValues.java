@@ -1,0 +1,50 @@
+package io.carillon.config.sink;
+
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Origin;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Values;
+import java.util.Map;
+import java.util.Optional;
+
+/** The settings of one sink, and the place for what is wrong with them. */
+record SinkValues(String name, Values values, Problems problems) {
+    <T> T get(Key<T> key) {
+        return find(key).orElseThrow();
+    }
+
+    <T> Optional<T> find(Key<T> key) {
+        return values.find(key, key.path(name));
+    }
+
+    <T> Map<String, T> entries(Key<Map<String, T>> key) {
+        return find(key).orElse(Map.of());
+    }
+
+    boolean hasAny(KeyGroup group) {
+        return group.all().stream().anyMatch(key -> values.isGiven(key.path(name)));
+    }
+
+    /** The value of a key without which there is no sink; adds a problem if it is absent. */
+    <T> Optional<T> require(Key<T> key) {
+        Optional<T> value = find(key);
+        if (value.isEmpty()) {
+            problems.add("sink " + name + " needs " + key.path(name) + ": " + key.comment());
+        }
+        return value;
+    }
+
+    Origin origin(Key<?> key) {
+        return values.origin(key.path(name));
+    }
+
+    void refuse(Key<?> key, String cause) {
+        problems.add(origin(key), key.path(name) + " " + cause);
+    }
+
+    /** The path of a key of this sink, by its end. */
+    String path(String end) {
+        return "sinks." + name + "." + end;
+    }
+}

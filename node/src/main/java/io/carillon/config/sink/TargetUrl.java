@@ -1,0 +1,49 @@
+package io.carillon.config.sink;
+
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.ValueType;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The URL of a target. It holds no password, since it is shown.
+ *
+ * @param example of what it takes
+ */
+record TargetUrl(List<String> schemes, String example) implements ValueType<URI> {
+    private static final Pattern SECRET =
+            Pattern.compile("(?i)://[^/]*:[^/]*@|[?&](ssl)?password=");
+
+    @Override
+    public URI parse(String text) throws InvalidValue {
+        if (SECRET.matcher(text).find()) {
+            throw new InvalidValue(
+                    "the URL holds a password, which would be shown; give it as the sink's password or passwordFile");
+        }
+        try {
+            URI url = new URI(text.replaceFirst("^jdbc:", ""));
+            if (url.getScheme() != null
+                    && schemes.contains(url.getScheme())
+                    && url.getRawAuthority() != null
+                    && url.getFragment() == null) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // The message below says more.
+        }
+        throw new InvalidValue(Types.quote(text) + " is not a URL such as " + example);
+    }
+
+    @Override
+    public String format(URI value) {
+        return value.toString();
+    }
+
+    @Override
+    public List<String> takes() {
+        return schemes.stream().map(scheme -> scheme + "://HOST...").toList();
+    }
+}

@@ -1,0 +1,60 @@
+package io.carillon.node.telemetry;
+
+import static io.carillon.metrics.Metric.Kind.COUNTER;
+import static io.carillon.metrics.Metric.Kind.GAUGE;
+
+import io.carillon.metrics.MeterTable;
+import io.carillon.metrics.Table;
+import io.carillon.shard.api.SinkQueueInfo;
+import io.carillon.sink.SinkStatus;
+import java.util.Map;
+
+/** The numbers of each sink, for the queues that this node leads. */
+public final class SinkMetrics {
+    private SinkMetrics() {}
+
+    public static Table table(Map<String, SinkStatus> sinks) {
+        return new MeterTable<>("sink", () -> sinks)
+                .with(COUNTER, "sink.passed", "Messages that the target has", SinkStatus::passed)
+                .with(
+                        COUNTER,
+                        "sink.retries",
+                        "Failed tries to reach the target, or to write to it",
+                        SinkStatus::retries)
+                .with(
+                        COUNTER,
+                        "sink.dead.letters",
+                        "Messages that the target refuses for good",
+                        SinkStatus::deadLetters)
+                .with(
+                        COUNTER,
+                        "sink.dropped",
+                        "Messages that the sink has missed at a full queue",
+                        SinkStatus::dropped)
+                .with(
+                        COUNTER,
+                        "sink.refused",
+                        "Messages whose publishers were refused at a full queue",
+                        SinkStatus::refused)
+                .with(
+                        GAUGE,
+                        "sink.failing.queues",
+                        "Queues whose target does not take messages now",
+                        SinkStatus::failingQueues)
+                .with(
+                        GAUGE,
+                        "sink.waiting.messages",
+                        "Messages that wait for the target",
+                        sink -> sink.queues().stream().mapToLong(SinkQueueInfo::messages).sum())
+                .with(
+                        GAUGE,
+                        "sink.waiting.bytes",
+                        "Their bytes",
+                        sink -> sink.queues().stream().mapToLong(SinkQueueInfo::bytes).sum())
+                .with(
+                        GAUGE,
+                        "sink.oldest.age.seconds",
+                        "How long the oldest of them has waited",
+                        sink -> sink.oldestAgeMillis() / 1_000);
+    }
+}

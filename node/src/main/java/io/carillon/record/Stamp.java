@@ -1,0 +1,83 @@
+package io.carillon.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When a message was queued for a sink, and who published it. Queues keep neither, so it is the
+ * first user property of the sink's copy: {@code $sink}, with {@code MILLIS:LENGTH:} and then the
+ * client id of that length and the user name.
+ */
+public record Stamp(long millis, @Nullable String client, @Nullable String user) {
+    private static final byte[] HEAD = {0x26, 0, 5, '$', 's', 'i', 'n', 'k'};
+    private static final int VALUE_AT = HEAD.length + Short.BYTES;
+
+    /** So that both names fit into a property. */
+    private static final int NAME_CHARACTERS_MAX = 8_000;
+
+    /** The sink's copy of a message. It does not expire: what was acknowledged is passed on. */
+    public Message on(Message message) {
+        String id = shortened(client);
+        byte[] value = (millis + ":" + id.length() + ":" + id + shortened(user)).getBytes(UTF_8);
+        byte[] others = message.properties().encoded();
+        byte[] properties =
+                ByteBuffer.allocate(VALUE_AT + value.length + others.length)
+                        .put(HEAD)
+                        .putShort((short) value.length)
+                        .put(value)
+                        .put(others)
+                        .array();
+        return new Message(
+                message.topic(),
+                message.payload(),
+                MessageProperties.ofChecked(properties),
+                Message.NEVER);
+    }
+
+    private static String shortened(@Nullable String name) {
+        return name == null ? "" : name.substring(0, Math.min(name.length(), NAME_CHARACTERS_MAX));
+    }
+
+    /** The stamp of a queued message; null if it has none, as those of earlier releases. */
+    public static @Nullable Stamp of(Message message) {
+        int end = end(message);
+        if (end == 0) {
+            return null;
+        }
+        String value = new String(message.properties().encoded(), VALUE_AT, end - VALUE_AT, UTF_8);
+        try {
+            int first = value.indexOf(':');
+            int second = value.indexOf(':', first + 1);
+            int userAt = second + 1 + Integer.parseInt(value, first + 1, second, 10);
+            return new Stamp(
+                    Long.parseLong(value, 0, first, 10),
+                    orNull(value.substring(second + 1, userAt)),
+                    orNull(value.substring(userAt)));
+        } catch (NumberFormatException | IndexOutOfBoundsException e) {
+            return null;
+        }
+    }
+
+    /** The properties that a queued message was published with. */
+    public static MessageProperties without(Message message) {
+        byte[] all = message.properties().encoded();
+        return MessageProperties.ofChecked(Arrays.copyOfRange(all, end(message), all.length));
+    }
+
+    /** Where the stamp ends among the properties; 0 if there is none. */
+    private static int end(Message message) {
+        byte[] all = message.properties().encoded();
+        boolean has =
+                all.length >= VALUE_AT && Arrays.equals(all, 0, HEAD.length, HEAD, 0, HEAD.length);
+        return has ? VALUE_AT + Short.toUnsignedInt(ByteBuffer.wrap(all).getShort(HEAD.length)) : 0;
+    }
+
+    private static @Nullable String orNull(String name) {
+        return name.isEmpty() ? null : name;
+    }
+}

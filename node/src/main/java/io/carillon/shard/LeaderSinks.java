@@ -1,0 +1,179 @@
+package io.carillon.shard;
+
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.record.Queued;
+import io.carillon.record.Stamp;
+import io.carillon.session.DurableSession;
+import io.carillon.session.Outbox;
+import io.carillon.session.QueueSize;
+import io.carillon.session.SubscribeCommand;
+import io.carillon.shard.api.SinkQueueInfo;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.lifecycle.Attachments;
+import io.carillon.shard.lifecycle.Sessions;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.store.ShardStopped;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/** The queues of sinks in a shard, while this node leads it. On the shard's loop. */
+final class LeaderSinks {
+    private final ShardContext shard;
+    private final Sessions sessions;
+    private final Attachments attachments;
+    private final ClientCommands commands;
+
+    LeaderSinks(
+            ShardContext shard,
+            Sessions sessions,
+            Attachments attachments,
+            ClientCommands commands) {
+        this.shard = shard;
+        this.sessions = sessions;
+        this.attachments = attachments;
+        this.commands = commands;
+    }
+
+    List<SinkQueueInfo> describe() {
+        return sessions.sinks().stream().map(this::describe).toList();
+    }
+
+    private SinkQueueInfo describe(Client client) {
+        DurableSession session = client.requireSubscriber().session();
+        SinkQueue sink = Objects.requireNonNull(client.sink());
+        QueueSize size = session.outbox().size();
+        long oldestMillis =
+                session.outbox().peek(0, 1, 1).stream()
+                        .map(first -> Stamp.of(Objects.requireNonNull(first.message())))
+                        .mapToLong(stamp -> stamp == null ? 0 : stamp.millis())
+                        .sum();
+        return new SinkQueueInfo(
+                sink.session,
+                List.copyOf(session.subscriptions().keySet()),
+                size.messages(),
+                size.bytes(),
+                oldestMillis,
+                sink.dropped,
+                sink.refused);
+    }
+
+    /** See {@link SinkQueues#enrol}. */
+    void enrol(
+            SinkSession wanted,
+            List<Subscription> subscriptions,
+            CompletableFuture<SinkSession> done) {
+        shard.journal().requireRoom();
+        Client known = shard.clients().get(wanted.clientId());
+        SinkQueue stored = known == null ? null : known.sink();
+        if (known != null && stored == null) {
+            attachments.end(known, "the client id is a sink's");
+        }
+        SinkSession now =
+                stored == null
+                        ? wanted
+                        : stored.session.with(wanted.holdsBack(), stored.session.paused());
+        Client client = sessions.save(now);
+        DurableSession session = client.requireSubscriber().session();
+        List<String> stale = new ArrayList<>(session.subscriptions().keySet());
+        subscriptions.forEach(each -> stale.remove(each.filter().text()));
+        commands.subscribe(
+                client,
+                session,
+                new SubscribeCommand(
+                        1,
+                        subscriptions.stream()
+                                .<SubscribeCommand.Item>map(SubscribeCommand.Granted::new)
+                                .toList()));
+        commands.packets(client, session, List.of(new Unsubscribe(1, stale, UserProperties.NONE)));
+        shard.routeAnnouncer()
+                .await(shard.number(), () -> shard.later(() -> whenDurable(now, done)));
+    }
+
+    /** See {@link SinkQueues#confirm}. */
+    void confirm(SinkSession session, CompletableFuture<Boolean> done) {
+        shard.journal().requireRoom();
+        sessions.save(queue(session).session);
+        whenDurable(true, done);
+    }
+
+    /** Pauses or resumes the queues of a sink; answers how many there are here. */
+    void pause(String sink, boolean paused, CompletableFuture<Integer> done) {
+        int count = 0;
+        for (Client client : sessions.sinks()) {
+            SinkQueue queue = Objects.requireNonNull(client.sink());
+            if (queue.session.sink().equals(sink)) {
+                shard.journal().requireRoom();
+                sessions.save(queue.session.with(queue.session.holdsBack(), paused));
+                queue.wake();
+                count++;
+            }
+        }
+        whenDurable(count, done);
+    }
+
+    /** Answers how many messages can be read: at once, or when there may be some. */
+    void awaitMessages(SinkSession session, CompletableFuture<Long> done) {
+        SinkQueue queue = queue(session);
+        Outbox outbox = outbox(session);
+        Runnable answer = () -> done.complete(queue.session.paused() ? 0 : outbox.readable());
+        if (queue.session.paused() || outbox.readable() == 0) {
+            queue.whenWoken(answer);
+        } else {
+            answer.run();
+        }
+    }
+
+    List<Queued> read(SinkSession session, long fromSeq, int entriesMax, long bytesMax) {
+        return outbox(session).peek(fromSeq, entriesMax, bytesMax);
+    }
+
+    /** Takes messages out; false if the sink is to pause. */
+    boolean passedOn(SinkSession session, List<Queued> oldest) {
+        if (!shard.journal().isOpen()) {
+            throw new ShardStopped(shard.journal().refusal());
+        }
+        Client client = client(session);
+        Outbox outbox = outbox(session);
+        outbox.passedOn(oldest, new ClientEffects(shard, client));
+        if (!outbox.isCrowded()) {
+            queue(session).release();
+        }
+        if (client.feed != null) {
+            client.feed.resume();
+        }
+        return !queue(session).session.paused();
+    }
+
+    private Outbox outbox(SinkSession session) {
+        return client(session).requireSubscriber().session().outbox();
+    }
+
+    private SinkQueue queue(SinkSession session) {
+        return Objects.requireNonNull(client(session).sink());
+    }
+
+    /** A queue that was deleted and made anew is another one: its positions begin again. */
+    private Client client(SinkSession session) {
+        Client client = shard.clients().get(session.clientId());
+        SinkQueue queue = client == null ? null : client.sink();
+        if (client == null || queue == null || !queue.session.queueId().equals(session.queueId())) {
+            throw new ShardStopped("the session " + session.clientId() + " was deleted");
+        }
+        return client;
+    }
+
+    private <T> void whenDurable(T answer, CompletableFuture<T> done) {
+        Journal journal = shard.journal();
+        journal.whenDurable(
+                () -> done.complete(answer),
+                () -> done.completeExceptionally(new ShardStopped(journal.refusal())));
+    }
+}

@@ -1,0 +1,102 @@
+package io.carillon.shard;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.record.Queued;
+import io.carillon.shard.api.SinkQueueInfo;
+import io.carillon.shard.api.SinkSession;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The queues of sinks in the shards that this node leads. A sink reads its queue where it is, and
+ * says afterwards what it has passed on. A future fails with {@link NotLeader}, or with {@code
+ * ShardStopped} if the queue can't be used now; one of a leadership that ends may never complete.
+ */
+@AnyThread
+public final class SinkQueues {
+    private final Shards shards;
+
+    public SinkQueues(Shards shards) {
+        this.shards = shards;
+    }
+
+    /** Whether this node leads the shard of a queue, be the queue there or not. */
+    public CompletableFuture<Boolean> leads(String clientId) {
+        return ask(shards.number(clientId), _ -> true).exceptionally(_ -> false);
+    }
+
+    /** All that are here. */
+    public CompletableFuture<List<SinkQueueInfo>> describe() {
+        CompletableFuture<List<SinkQueueInfo>> all = CompletableFuture.completedFuture(List.of());
+        for (int shard = 0; shard < shards.count(); shard++) {
+            all =
+                    all.thenCombine(
+                            ask(shard, LeaderSinks::describe).exceptionally(_ -> List.of()),
+                            (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+        }
+        return all;
+    }
+
+    /**
+     * Makes a queue if it isn't there, and gives it exactly these subscriptions.
+     *
+     * @return the queue as it is stored, once all nodes send it messages
+     */
+    public CompletableFuture<SinkSession> enrol(
+            SinkSession wanted, List<Subscription> subscriptions) {
+        return tell(shardOf(wanted), (here, done) -> here.enrol(wanted, subscriptions, done));
+    }
+
+    /**
+     * Completes if this node has led the shard at some moment after the call: it commits a record.
+     */
+    public CompletableFuture<Boolean> confirm(SinkSession session) {
+        return tell(shardOf(session), (here, done) -> here.confirm(session, done));
+    }
+
+    /**
+     * Pauses or resumes a sink's queues; answers how many of them are here, once that is durable.
+     */
+    public CompletableFuture<Integer> pause(String sink, boolean paused) {
+        CompletableFuture<Integer> sum = CompletableFuture.completedFuture(0);
+        for (int shard = 0; shard < shards.count(); shard++) {
+            CompletableFuture<Integer> some =
+                    tell(shard, (here, done) -> here.pause(sink, paused, done));
+            sum = sum.thenCombine(some.exceptionally(_ -> 0), Integer::sum);
+        }
+        return sum;
+    }
+
+    /** How many messages are to be passed on, once there may be any; 0 while the sink is paused. */
+    public CompletableFuture<Long> awaitMessages(SinkSession session) {
+        return tell(shardOf(session), (here, done) -> here.awaitMessages(session, done));
+    }
+
+    /** The oldest durable messages from a place on. */
+    public CompletableFuture<List<Queued>> read(
+            SinkSession session, long fromSeq, int entriesMax, long bytesMax) {
+        return ask(shardOf(session), here -> here.read(session, fromSeq, entriesMax, bytesMax));
+    }
+
+    /** Takes the oldest messages out; answers false if the sink is paused by now. */
+    public CompletableFuture<Boolean> passedOn(SinkSession session, List<Queued> oldest) {
+        return ask(shardOf(session), here -> here.passedOn(session, oldest));
+    }
+
+    private int shardOf(SinkSession session) {
+        return shards.number(session.clientId());
+    }
+
+    private <T> CompletableFuture<T> ask(int number, Function<LeaderSinks, T> question) {
+        return tell(number, (here, answer) -> answer.complete(question.apply(here)));
+    }
+
+    private <T> CompletableFuture<T> tell(
+            int number, BiConsumer<LeaderSinks, CompletableFuture<T>> task) {
+        return shards.shard(number).call((leader, answer) -> task.accept(leader.sinks(), answer));
+    }
+}

@@ -1,0 +1,19 @@
+package io.carillon.shard.api;
+
+import java.util.List;
+
+/**
+ * How a sink's queue stands.
+ *
+ * @param oldestMillis when the first message that waits was queued; 0 if none does
+ * @param dropped messages that the sink has missed at a full queue, in this leadership
+ * @param refused messages whose publishers were refused at a full queue, likewise
+ */
+public record SinkQueueInfo(
+        SinkSession session,
+        List<String> filters,
+        long messages,
+        long bytes,
+        long oldestMillis,
+        long dropped,
+        long refused) {}

@@ -1,0 +1,69 @@
+package io.carillon.shard.queue;
+
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.Principal;
+import io.carillon.record.Queued;
+import io.carillon.record.Stamp;
+import io.carillon.session.DurableSession;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.state.SinkQueue;
+import org.jspecify.annotations.Nullable;
+
+/** Queues messages for sinks, and holds their publishers back when a target can't follow. */
+final class SinkWriter {
+    /** Well below {@code mqtt.publishTimeout}, after which a publisher would send again. */
+    private static final long HOLD_MILLIS = 5_000;
+
+    private SinkWriter() {}
+
+    /** Stores the sink's copy of a message; null if the queue is full. */
+    static @Nullable Queued offer(ShardContext shard, Client client, Publication publication) {
+        DurableSession session = client.requireSubscriber().session();
+        Principal principal = publication.principal();
+        Stamp stamp =
+                new Stamp(
+                        shard.now(),
+                        publication.publisherId(),
+                        principal == null ? null : principal.userName());
+        Queued queued =
+                session.outbox()
+                        .offer(
+                                stamp.on(publication.message()),
+                                publication.qos(),
+                                publication.retain(),
+                                Publish.NO_IDENTIFIERS,
+                                null,
+                                new ClientEffects(shard, client));
+        if (queued != null) {
+            shard.queues().addCopy(session.row().session(), queued);
+        }
+        return queued;
+    }
+
+    /**
+     * Whether its publishers wait for the sink. Not for one that this node does not know: nobody
+     * would ever empty its queue.
+     */
+    static boolean holdsBack(ShardContext shard, SinkQueue sink) {
+        return sink.session.holdsBack() && shard.settings().isExempt(sink.session.clientId());
+    }
+
+    /**
+     * A receipt that answers late: when the queue has room again, or after some seconds. Its
+     * publisher's window fills meanwhile, and its connection is not read.
+     */
+    static Receipt delayed(ShardContext shard, SinkQueue sink, Receipt receipt) {
+        return outcome -> {
+            if (outcome != ReasonCode.SUCCESS) {
+                receipt.done(outcome);
+            } else if (sink.hold(receipt)) {
+                shard.loop().schedule(HOLD_MILLIS, sink::release);
+            }
+        };
+    }
+}

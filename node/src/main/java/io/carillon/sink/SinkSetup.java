@@ -1,0 +1,42 @@
+package io.carillon.sink;
+
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.config.sink.WhenFull;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.SinkSession;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.List;
+
+/** A configured sink with what all of its queues share. */
+record SinkSetup(
+        SinkConfig config,
+        SinkStatus status,
+        SinkQueues queues,
+        SinkHost host,
+        InstantSource clock) {
+    String name() {
+        return config.name();
+    }
+
+    List<Subscription> subscriptions() {
+        RetainHandling retained = config.retained() ? RetainHandling.IF_NEW : RetainHandling.NEVER;
+        SubscriptionOptions options =
+                new SubscriptionOptions(QoS.EXACTLY_ONCE, false, true, retained);
+        return config.topics().stream()
+                .map(filter -> new Subscription(filter, options, 0))
+                .toList();
+    }
+
+    /** The queue as it would be if it were new. */
+    SinkSession newSession(int index, int parallel) {
+        String queueId = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+        return new SinkSession(
+                name(), index, parallel, queueId, config.whenFull() == WhenFull.SLOW, false);
+    }
+}

@@ -1,0 +1,122 @@
+package io.carillon.sink;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.shard.api.SinkQueueInfo;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
+
+/** The numbers and problems of one sink at this node, for operators and metrics. */
+@AnyThread
+public final class SinkStatus {
+    final LongAdder passed = new LongAdder();
+    final LongAdder retries = new LongAdder();
+    final LongAdder deadLetters = new LongAdder();
+    private final LongAdder dropped = new LongAdder();
+    private final LongAdder refused = new LongAdder();
+    private final Map<Integer, Condition> conditions = new ConcurrentHashMap<>();
+    private volatile List<SinkQueueInfo> queues = List.of();
+    private volatile long oldestAgeMillis;
+
+    /**
+     * How a queue's connection to the target stands.
+     *
+     * @param problem why it does not work; empty if it does
+     * @param sinceMillis since when it works, or does not
+     */
+    public record Condition(String problem, long sinceMillis) {
+        public boolean works() {
+            return problem.isEmpty();
+        }
+    }
+
+    /** Of sinks that are not started yet, by name. */
+    public static Map<String, SinkStatus> of(Collection<String> names) {
+        Map<String, SinkStatus> all = new LinkedHashMap<>();
+        names.forEach(name -> all.put(name, new SinkStatus()));
+        return all;
+    }
+
+    public long passed() {
+        return passed.sum();
+    }
+
+    public long retries() {
+        return retries.sum();
+    }
+
+    public long deadLetters() {
+        return deadLetters.sum();
+    }
+
+    public long dropped() {
+        return dropped.sum();
+    }
+
+    public long refused() {
+        return refused.sum();
+    }
+
+    /** The queues that this node leads, as of the last look. */
+    public List<SinkQueueInfo> queues() {
+        return queues;
+    }
+
+    public long oldestAgeMillis() {
+        return oldestAgeMillis;
+    }
+
+    /** Of a queue; empty before the first try has ended, and while another node passes it on. */
+    public Optional<Condition> condition(int index) {
+        return Optional.ofNullable(conditions.get(index));
+    }
+
+    public long failingQueues() {
+        return conditions.values().stream().filter(each -> !each.works()).count();
+    }
+
+    void set(int index, String problem, long nowMillis) {
+        conditions.merge(
+                index,
+                new Condition(problem, nowMillis),
+                (before, now) ->
+                        before.works() == now.works()
+                                ? new Condition(problem, before.sinceMillis())
+                                : now);
+    }
+
+    void forget(int index) {
+        conditions.remove(index);
+    }
+
+    /** From the one thread that looks at the queues. */
+    void seen(List<SinkQueueInfo> now, long nowMillis) {
+        for (SinkQueueInfo queue : now) {
+            dropped.add(growth(queue, SinkQueueInfo::dropped));
+            refused.add(growth(queue, SinkQueueInfo::refused));
+        }
+        queues = now;
+        oldestAgeMillis =
+                now.stream()
+                        .filter(each -> each.oldestMillis() > 0)
+                        .mapToLong(each -> Math.max(0, nowMillis - each.oldestMillis()))
+                        .max()
+                        .orElse(0);
+    }
+
+    /** A leadership counts from 0. */
+    private long growth(SinkQueueInfo queue, ToLongFunction<SinkQueueInfo> count) {
+        long before =
+                queues.stream()
+                        .filter(each -> each.session().index() == queue.session().index())
+                        .mapToLong(count)
+                        .sum();
+        long now = count.applyAsLong(queue);
+        return now >= before ? now - before : now;
+    }
+}

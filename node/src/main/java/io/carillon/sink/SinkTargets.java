@@ -1,0 +1,52 @@
+package io.carillon.sink;
+
+import io.carillon.config.sink.HttpConfig;
+import io.carillon.config.sink.KafkaConfig;
+import io.carillon.config.sink.PostgresConfig;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.record.Queued;
+import io.carillon.record.Stamp;
+import io.carillon.sink.api.RecordRefused;
+import io.carillon.sink.api.SinkMessage;
+import io.carillon.sink.api.SinkTarget;
+import io.carillon.sink.api.TargetSetup;
+import io.carillon.sink.http.HttpTarget;
+import io.carillon.sink.kafka.KafkaTarget;
+import io.carillon.sink.postgres.PostgresTarget;
+import java.io.IOException;
+import java.util.List;
+
+/** Opens the target of a sink. The classes of a library are loaded only when a sink needs them. */
+public final class SinkTargets {
+    private static final long TEST_MILLIS_MAX = 3_000;
+
+    private SinkTargets() {}
+
+    static SinkTarget open(SinkConfig sink, String queueId, long timeoutMillis) throws IOException {
+        TargetSetup setup = new TargetSetup(sink.name(), queueId, sink.login(), timeoutMillis);
+        return switch (sink.target()) {
+            case KafkaConfig kafka -> KafkaTarget.open(kafka, setup);
+            case PostgresConfig postgres -> PostgresTarget.open(postgres, setup);
+            case HttpConfig http -> new HttpTarget(http, setup);
+        };
+    }
+
+    /**
+     * Writes one message past the queues, over a connection of its own. Blocks for some seconds.
+     *
+     * @return what the target said
+     */
+    public static String test(SinkConfig sink, Message message, long nowMillis)
+            throws IOException, RecordRefused {
+        Message stamped = new Stamp(nowMillis, "carillonctl", null).on(message);
+        Queued queued =
+                new Queued(0, QoS.AT_LEAST_ONCE, false, Publish.NO_IDENTIFIERS, null, stamped, 0);
+        try (SinkTarget target =
+                open(sink, "test", Math.min(sink.timeoutMillis(), TEST_MILLIS_MAX))) {
+            return target.write(List.of(new SinkMessage("test", queued, nowMillis)));
+        }
+    }
+}

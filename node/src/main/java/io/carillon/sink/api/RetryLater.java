@@ -1,0 +1,19 @@
+package io.carillon.sink.api;
+
+import java.io.IOException;
+
+/** A target says how long to leave it alone. */
+public final class RetryLater extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final long millis;
+
+    public RetryLater(String reason, long millis) {
+        super(reason);
+        this.millis = millis;
+    }
+
+    public long millis() {
+        return millis;
+    }
+}

@@ -1,0 +1,40 @@
+package io.carillon.sink.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.carillon.config.sink.SinkLogin;
+import io.carillon.remote.RemoteFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What a target is opened with.
+ *
+ * @param queueId under which it keeps the position
+ */
+public record TargetSetup(String sink, String queueId, SinkLogin login, long timeoutMillis) {
+
+    /** The password as it is now. Blocks on the disk. */
+    public Optional<String> password() throws IOException {
+        Optional<Path> file = login.passwordFile();
+        return file.isPresent()
+                ? Optional.of(new String(RemoteFiles.secret(file.get()), UTF_8))
+                : login.password();
+    }
+
+    /** A key of the sink, by the end of its path. */
+    public String key(String end) {
+        return "sinks." + sink + "." + end;
+    }
+
+    /** The words of a failure's innermost cause that has any. */
+    public static String reason(Throwable failure) {
+        String reason = failure.toString();
+        for (Throwable each = failure; each != null; each = each.getCause()) {
+            reason = Objects.requireNonNullElse(each.getMessage(), reason);
+        }
+        return reason.strip().replaceAll("\\s+", " ");
+    }
+}

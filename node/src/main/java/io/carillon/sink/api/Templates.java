@@ -1,0 +1,200 @@
+package io.carillon.sink.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import io.carillon.config.sink.Field;
+import io.carillon.config.sink.Template;
+import io.carillon.mqtt.codec.ForwardedProperties;
+import io.carillon.mqtt.packet.UserProperties;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fills templates. A value never becomes syntax: in JSON it is a string, or the JSON that it was.
+ */
+public final class Templates {
+    private Templates() {}
+
+    /** The bytes of a template; null if it is one field, which the message does not have. */
+    public static byte @Nullable [] bytes(Template template, SinkMessage message)
+            throws RecordRefused {
+        Field only = template.onlyField();
+        if (only != null && only.kind() == Field.Kind.PAYLOAD) {
+            return message.payload();
+        }
+        String text = body(template, message);
+        return text == null ? null : text.getBytes(UTF_8);
+    }
+
+    /** The text of a template, as JSON if it begins so; null like {@link #bytes}. */
+    public static @Nullable String body(Template template, SinkMessage message)
+            throws RecordRefused {
+        return template.isJson()
+                ? json(template, message)
+                : text(template, message, UnaryOperator.identity());
+    }
+
+    /**
+     * The plain text of a template; null like {@link #bytes}. Among other text a missing field is
+     * empty.
+     *
+     * @param escape makes a field's value harmless where the text goes
+     */
+    public static @Nullable String text(
+            Template template, SinkMessage message, UnaryOperator<String> escape)
+            throws RecordRefused {
+        Field only = template.onlyField();
+        if (only != null) {
+            String value = text(only, message);
+            return value == null ? null : escape.apply(value);
+        }
+        StringBuilder text = new StringBuilder(template.texts().getFirst());
+        for (int i = 0; i < template.fields().size(); i++) {
+            text.append(escape.apply(Objects.toString(text(template.fields().get(i), message), "")))
+                    .append(template.texts().get(i + 1));
+        }
+        return text.toString();
+    }
+
+    /** The JSON of a template that is JSON, or one field. */
+    public static String json(Template template, SinkMessage message) throws RecordRefused {
+        BitSet quoted = template.quotedFields();
+        StringBuilder json = new StringBuilder(template.texts().getFirst());
+        for (int i = 0; i < template.fields().size(); i++) {
+            Field field = template.fields().get(i);
+            if (quoted.get(i)) {
+                String string =
+                        new JsonPrimitive(Objects.toString(text(field, message), "")).toString();
+                json.append(string, 1, string.length() - 1);
+            } else {
+                json.append(json(field, message));
+            }
+            json.append(template.texts().get(i + 1));
+        }
+        return json.toString();
+    }
+
+    private static JsonElement json(Field field, SinkMessage message) throws RecordRefused {
+        return switch (field.kind()) {
+            case JSON -> member(message.json(), field.path());
+            case PROPERTIES -> properties(message.properties());
+            case QOS -> new JsonPrimitive(message.queued().qos().level());
+            case RETAIN -> new JsonPrimitive(message.queued().retain());
+            case ID, TIME, TOPIC, LEVEL, CLIENT, USER, PAYLOAD, BASE64, PROPERTY -> {
+                String text = text(field, message);
+                yield text == null ? JsonNull.INSTANCE : new JsonPrimitive(text);
+            }
+        };
+    }
+
+    private static @Nullable String text(Field field, SinkMessage message) throws RecordRefused {
+        return switch (field.kind()) {
+            case ID -> message.id();
+            case TIME -> TimeText.of(message.stamp().millis());
+            case TOPIC -> message.topic().name();
+            case LEVEL ->
+                    level(message.topic().levels(), Integer.parseInt(field.path().getFirst()));
+            case CLIENT -> message.stamp().client();
+            case USER -> message.stamp().user();
+            case PAYLOAD -> payload(message);
+            case BASE64 -> Base64.getEncoder().encodeToString(message.payload());
+            case PROPERTY -> property(message.properties(), field.path().getFirst());
+            case JSON, PROPERTIES, QOS, RETAIN -> text(json(field, message));
+        };
+    }
+
+    private static @Nullable String text(JsonElement value) {
+        if (value.isJsonNull()) {
+            return null;
+        }
+        return value.isJsonPrimitive() ? value.getAsString() : value.toString();
+    }
+
+    private static @Nullable String level(String[] levels, int index) {
+        return index < levels.length ? levels[index] : null;
+    }
+
+    private static String payload(SinkMessage message) throws RecordRefused {
+        String text = message.text();
+        if (text == null) {
+            throw new RecordRefused(
+                    "the payload is no UTF-8, which ${payload} has to be here; ${payloadBase64} takes any",
+                    message);
+        }
+        return text;
+    }
+
+    private static @Nullable String property(ForwardedProperties properties, String name) {
+        for (UserProperties.Pair pair : properties.users().pairs()) {
+            if (pair.name().equals(name)) {
+                return pair.value();
+            }
+        }
+        return null;
+    }
+
+    /** The user properties by name, a repeated one as an array; null if there are none. */
+    private static JsonElement properties(ForwardedProperties properties) {
+        JsonObject all = new JsonObject();
+        for (UserProperties.Pair pair : properties.users().pairs()) {
+            switch (all.get(pair.name())) {
+                case null -> all.addProperty(pair.name(), pair.value());
+                case JsonArray values -> values.add(pair.value());
+                case JsonElement first -> {
+                    JsonArray values = new JsonArray();
+                    values.add(first);
+                    values.add(pair.value());
+                    all.add(pair.name(), values);
+                }
+            }
+        }
+        return all.isEmpty() ? JsonNull.INSTANCE : all;
+    }
+
+    private static JsonElement member(JsonElement root, List<String> path) {
+        JsonElement at = root;
+        for (String step : path) {
+            JsonElement next =
+                    switch (at) {
+                        case JsonObject object -> object.get(step);
+                        case JsonArray array
+                                when step.matches("\\d{1,9}")
+                                        && Integer.parseInt(step) < array.size() ->
+                                array.get(Integer.parseInt(step));
+                        default -> null;
+                    };
+            at = next == null ? JsonNull.INSTANCE : next;
+        }
+        return at;
+    }
+
+    /** A moment as text; the messages of a batch share few. */
+    private record TimeText(long millis, String text) {
+        private static final DateTimeFormatter FORM =
+                DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
+                        .withZone(ZoneOffset.UTC);
+        private static volatile TimeText last = new TimeText(Long.MIN_VALUE, "");
+
+        static String of(long millis) {
+            TimeText known = last;
+            if (known.millis != millis) {
+                known = new TimeText(millis, FORM.format(Instant.ofEpochMilli(millis)));
+                last = known;
+            }
+            return known.text;
+        }
+    }
+}

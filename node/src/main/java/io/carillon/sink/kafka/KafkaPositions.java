@@ -1,0 +1,105 @@
+package io.carillon.sink.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.carillon.sink.api.Position;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/**
+ * The compacted topic of positions: the key is a queue's id, the value {@code NEXT CHECKSUM} as
+ * text. All of it is in partition 0.
+ */
+record KafkaPositions(String topic, String queueId) {
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    /** Small segments, since all that is not compacted yet is read at each connection. */
+    private static final Map<String, String> TOPIC_SETTINGS =
+            Map.of("cleanup.policy", "compact", "segment.bytes", Integer.toString(1 << 20));
+
+    ProducerRecord<byte[], byte[]> record(Position position) {
+        return new ProducerRecord<>(
+                topic,
+                0,
+                queueId.getBytes(UTF_8),
+                (position.next() + " " + position.checksum()).getBytes(UTF_8));
+    }
+
+    /** Asks first: who may not make topics may not even try. */
+    void makeIfMissing(Admin admin) throws ExecutionException, InterruptedException {
+        if (admin.listTopics().names().get().contains(topic)) {
+            return;
+        }
+        try {
+            admin.createTopics(
+                            List.of(
+                                    new NewTopic(topic, Optional.of(1), Optional.empty())
+                                            .configs(TOPIC_SETTINGS)))
+                    .all()
+                    .get();
+        } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof TopicExistsException)) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * The queue's position. It waits for transactions of other queues that are open, behind which a
+     * committed one may be.
+     */
+    Optional<Position> read(KafkaSettings settings) throws IOException {
+        TopicPartition partition = new TopicPartition(topic, 0);
+        long end = end(settings, partition);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.timeoutMillis());
+        byte[] key = queueId.getBytes(UTF_8);
+        byte[] newest = null;
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer(settings.consumer())) {
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            while (consumer.position(partition) < end) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new IOException(
+                            "the topic "
+                                    + topic
+                                    + " is not read to its end in time: a transaction of another sink is still open");
+                }
+                for (ConsumerRecord<byte[], byte[]> each : consumer.poll(POLL)) {
+                    newest = Arrays.equals(each.key(), key) ? each.value() : newest;
+                }
+            }
+        }
+        return Optional.ofNullable(newest)
+                .map(value -> new String(value, UTF_8).split(" ", 2))
+                .map(words -> new Position(Long.parseLong(words[0]), Long.parseLong(words[1])));
+    }
+
+    /** Behind all records, committed or not. */
+    private static long end(KafkaSettings settings, TopicPartition partition) {
+        Map<String, Object> all = settings.consumer();
+        all.put("isolation.level", "read_uncommitted");
+        try (KafkaConsumer<byte[], byte[]> consumer = consumer(all)) {
+            return Objects.requireNonNull(consumer.endOffsets(List.of(partition)).get(partition));
+        }
+    }
+
+    private static KafkaConsumer<byte[], byte[]> consumer(Map<String, Object> settings) {
+        return new KafkaConsumer<>(
+                settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+}

@@ -1,0 +1,81 @@
+package io.carillon.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.config.sink.PostgresConfig;
+import io.carillon.config.sink.Template;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the keys of sinks: each mistake is named with its line, and no secret is shown. */
+final class SinkConfigTest {
+    private static final String HEAD = "sinks:\n  s:\n    topics: a/#\n";
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            user: u ~ sink s needs one target, not 0
+            http: {url: 'http://h'}|kafka: {servers: 'k:1'} ~ needs one target, not 2
+            kafka: {topic: t} ~ sink s needs sinks.s.kafka.servers
+            http:|  url: http://h|  body: ${tpic} ~ line 6: sinks.s.http.body: '${tpic}' is no field of a message
+            http:|  url: http://h|  body: ${topic ~ line 6: sinks.s.http.body: '${topic' has a ${ without its }
+            http:|  url: http://h|  body: '{"a": ${topic}' ~ begins like JSON and is none
+            http:|  url: http://h|  array: true|  body: a ${topic} ~ line 7: sinks.s.http.body has to be JSON or one field
+            http:|  url: http://h|  headers:|    A: a|    Authorization: x ~ line 8: sinks.s.http.headers.Authorization is a secret
+            http:|  url: http://h|  headers: {Host: x} ~ is set by the sink itself
+            http:|  url: http://h|  array: true|  headers: {A: '${topic}'} ~ a request has many
+            http: {url: 'ftp://h'} ~ is not a URL such as https://example.org/mqtt
+            http: {url: 'http://h'}|tls: {enabled: true} ~ has to begin with https://
+            postgres: {url: 'postgresql://u:hunter2@h/d'} ~ the URL holds a password
+            postgres: {url: 'postgresql://h/d?password=hunter2'} ~ the URL holds a password
+            postgres:|  url: postgresql://h/d|  columns:|    a: ${topic}|    b: ${payload..x} ~ line 8: sinks.s.postgres.columns.b:
+            kafka: {servers: 'k:1', topic: a/b} ~ is no name of a Kafka topic
+            kafka: {servers: 'k:1', sasl: plain} ~ needs sinks.s.user
+            kafka: {servers: 'k:1'}|password: hunter2 ~ sinks.s.kafka.sasl has to say how it logs in
+            kafka:|  servers: k:1|  properties:|    linger.ms: 5|    acks: 1 ~ line 8: sinks.s.kafka.properties.acks is set by the sink itself
+            kafka:|  servers: k:1|  properties: {ssl.key.password: hunter2} ~ is a secret, which would be shown
+            http: {url: 'http://h'}|deadLetters: a/# ~ is not a topic without wildcards
+            """)
+    void aMistakeIsNamed(String lines, String expected) {
+        List<String> problems = Configs.problems(HEAD + "    " + lines.replace("|", "\n    "));
+
+        assertTrue(problems.getFirst().contains(expected), problems.toString());
+        assertFalse(problems.toString().contains("hunter2"), problems.toString());
+    }
+
+    @Test
+    void whatIsShownGivesTheSameWithoutItsSecret() throws ConfigException {
+        String yaml =
+                HEAD
+                        + """
+                    postgres:
+                      url: jdbc:postgresql://u@h/d
+                      columns:
+                        a: '{"x": ${payload.x}, "y": "${topic}"}'
+                        b: ${time}
+                """;
+        EffectiveConfig config =
+                Configs.effective(yaml, Map.of("CARILLON_SINKS_S_PASSWORD", "hunter2"));
+        String shown = config.toYaml();
+
+        assertFalse(
+                shown.contains("hunter2")
+                        || shown.contains("kafka")
+                        || config.config().toString().contains("hunter2"),
+                shown);
+        assertEquals(columns(config.config()), columns(Configs.read(shown)));
+        assertEquals(List.of("a", "b"), List.copyOf(columns(config.config()).keySet()));
+    }
+
+    private static Map<String, Template> columns(CarillonConfig config) {
+        return ((PostgresConfig) config.sinks().get("s").target()).columns();
+    }
+}

@@ -1,0 +1,169 @@
+package io.carillon.sink;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.e2e.broker.Pki;
+import io.carillon.testing.InstalledProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.postgresql.util.PSQLException;
+
+/** PostgreSQL with the database {@code iot} of the user {@code carillon}, by TLS or without. */
+final class PostgresServer implements AutoCloseable {
+    static final String PASSWORD = "pass 'word'";
+
+    private final int port = Server.freePort();
+    private final Path folder;
+    private final Path authority;
+    private final Server server;
+
+    PostgresServer() throws IOException, SQLException {
+        // Not below a test's own folder, which only its owner may enter.
+        folder = Files.createTempDirectory("carillon-postgres");
+        Pki pki = new Pki(folder, List.of("127.0.0.1"));
+        authority = pki.authorityFile();
+        Files.setPosixFilePermissions(
+                pki.privateKeyFile(), PosixFilePermissions.fromString("rw-------"));
+        Files.writeString(folder.resolve("password"), PASSWORD);
+        Path log = folder.resolve("log");
+        if (isRoot()) {
+            Server.run(List.of("chown", "-R", "nobody", folder.toString()), log);
+        }
+        Server.run(
+                program(
+                        "initdb",
+                        "-D",
+                        "data",
+                        "-U",
+                        "carillon",
+                        "--pwfile=password",
+                        "-A",
+                        "scram-sha-256",
+                        "-E",
+                        "UTF8",
+                        "--no-locale",
+                        "--no-sync"),
+                log);
+        server =
+                new Server(
+                        program(
+                                "postgres",
+                                "-D",
+                                "data",
+                                "-p",
+                                "" + port,
+                                "-h",
+                                "127.0.0.1",
+                                "-k",
+                                "",
+                                "--ssl=on",
+                                "--ssl_cert_file=" + pki.certificateFile(),
+                                "--ssl_key_file=" + pki.privateKeyFile()),
+                        log);
+        server.awaitReady(() -> connect("postgres").close());
+        try (Connection connection = connect("postgres");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE DATABASE iot");
+        }
+    }
+
+    private static boolean isRoot() {
+        return System.getProperty("user.name").equals("root");
+    }
+
+    /** PostgreSQL refuses to run as root. */
+    private static List<String> program(String name, String... arguments) throws IOException {
+        List<String> command =
+                new ArrayList<>(
+                        isRoot()
+                                ? List.of(
+                                        "setpriv",
+                                        "--reuid=nobody",
+                                        "--regid=nogroup",
+                                        "--clear-groups")
+                                : List.of());
+        Path versions = Path.of("/usr/lib/postgresql");
+        try (Stream<Path> all =
+                Files.isDirectory(versions) ? Files.list(versions) : Stream.empty()) {
+            command.add(
+                    all.map(each -> each.resolve("bin").resolve(name))
+                            .filter(Files::isExecutable)
+                            .findFirst()
+                            .orElseGet(() -> InstalledProgram.find(name, "postgresql"))
+                            .toString());
+        }
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    int port() {
+        return port;
+    }
+
+    Path authority() {
+        return authority;
+    }
+
+    static String url(int port) {
+        return "postgresql://carillon@127.0.0.1:" + port + "/iot";
+    }
+
+    private Connection connect(String database) throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?sslmode=disable",
+                "carillon",
+                PASSWORD);
+    }
+
+    /** The rows of a statement, with | between their values. */
+    List<String> sql(String sql) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        try (Connection connection = connect("iot");
+                Statement statement = connection.createStatement()) {
+            ResultSet found = statement.execute(sql) ? statement.getResultSet() : null;
+            while (found != null && found.next()) {
+                StringJoiner row = new StringJoiner("|");
+                for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
+                    row.add(found.getString(i));
+                }
+                rows.add(row.toString());
+            }
+        }
+        return rows;
+    }
+
+    void awaitRows(String query, String... expected) {
+        await().atMost(Server.PATIENCE)
+                .ignoreException(PSQLException.class)
+                .untilAsserted(() -> assertEquals(List.of(expected), sql(query)));
+    }
+
+    /** Its processes die; it recovers from its log. */
+    void crash() throws IOException {
+        server.close();
+        Files.deleteIfExists(folder.resolve("data/postmaster.pid"));
+        server.start();
+        server.awaitReady(() -> connect("iot").close());
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+        try (Stream<Path> all = Files.walk(folder)) {
+            all.sorted(Comparator.reverseOrder()).forEach(each -> each.toFile().delete());
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.carillon.sink;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+
+import io.carillon.mqtt.codec.ForwardedProperties;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.UserProperties;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a table of PostgreSQL gets. */
+@Tag("programs")
+final class PostgresSinkIT {
+    @AutoClose private static PostgresServer postgres;
+
+    @TempDir Path folder;
+    @AutoClose private SinkNode node;
+
+    @BeforeAll
+    static void startServer() throws Exception {
+        postgres = new PostgresServer();
+    }
+
+    private void start(String yaml, String... more) throws Exception {
+        List<String> settings =
+                new ArrayList<>(
+                        List.of(
+                                "sinks.history.postgres.url=" + PostgresServer.url(postgres.port()),
+                                "sinks.history.password=" + PostgresServer.PASSWORD,
+                                "sinks.history.deadLetters=" + SinkNode.DEAD,
+                                "sinks.history.maxRetryDelay=1s",
+                                "mqtt.maxPacketSize=16MiB"));
+        Stream.of(more).map("sinks.history."::concat).forEach(settings::add);
+        node = new SinkNode(folder, yaml, settings.toArray(String[]::new));
+    }
+
+    @Test
+    void theFiveLinesOfTheManualFillATableOfOurOwn() throws Exception {
+        String example = SinkNode.example("postgres:");
+        assertEquals(5, example.lines().count());
+        start(example);
+        MessageProperties properties =
+                new ForwardedProperties(
+                                false, null, null, null, UserProperties.of("k", "1", "k", "'2'"))
+                        .encode();
+        node.publish(
+                new Message(
+                        Topic.of("sensors/'); DROP TABLE mqtt_messages; --\"{\\"),
+                        new byte[] {0, -1},
+                        properties,
+                        Message.NEVER),
+                QoS.EXACTLY_ONCE,
+                true);
+        node.publish("sensors/large", new byte[10_000_000]);
+        node.publish(Message.of(Topic.of("sensors/NULL"), new byte[0]), QoS.AT_MOST_ONCE, false);
+
+        postgres.awaitRows(
+                "SELECT topic, length(payload), substr(payload, 1, 2), qos, retain, client, \"user\", properties, now() - time < '5 min' FROM mqtt_messages ORDER BY qos DESC",
+                "sensors/'); DROP TABLE mqtt_messages; --\"{\\|2|\\x00ff|2|t|device|null|{\"k\": [\"1\", \"'2'\"]}|t",
+                "sensors/large|10000000|\\x0000|1|f|device|null|null|t",
+                "sensors/NULL|0|\\x|0|f|device|null|null|t");
+    }
+
+    @Test
+    void columnsComeFromTemplatesAndWhatDoesNotFitIsADeadLetter() throws Exception {
+        postgres.sql(
+                "CREATE TABLE readings (n serial, time timestamptz NOT NULL, device varchar(5), celsius numeric CHECK (celsius > -274), note text)");
+        start(SinkNode.example("columns:"), "topics=sensors/#");
+        node.ctl().expect("paused", "sink", "pause", "history");
+        node.publish("sensors/a", "{\"temperature\": 21.50, \"note\": \"it's\"}");
+        node.publish("sensors/b", "{\"temperature\": -300}");
+        node.publish("sensors/c", "{\"temperature\": \"warm\"}");
+        node.publish("sensors/d", "{\"note\": \"a\\u0000b\"}");
+        node.publish("sensors/e", new byte[] {-1});
+        node.publish("sensors/too-long", "{}");
+        node.publish("sensors/f", "{}");
+        node.ctl().expect("goes on", "sink", "resume", "history");
+
+        postgres.awaitRows(
+                "SELECT device, celsius, note FROM readings ORDER BY n",
+                "a|21.50|it's",
+                "f|null|null");
+        List<String> reasons =
+                node.deadLetters(5).stream()
+                        .map(letter -> SinkNode.property(letter, "reason"))
+                        .toList();
+        assertLinesMatch(
+                List.of(
+                        ".*violates check constraint.*",
+                        ".*invalid input syntax for type numeric.*",
+                        ".*column note holds U\\+0000.*",
+                        "the payload is no JSON.*",
+                        ".*value too long.*"),
+                reasons);
+    }
+
+    @Test
+    void aTableThatLacksAColumnIsNamedWithItsLineAndNothingIsLost() throws Exception {
+        start(
+                """
+              sinks:
+                history:
+                  topics: a
+                  postgres:
+                    table: Odd "Table"?
+                    columns:
+                      topic: ${topic}
+                      value: ${payloadJson}
+              """);
+        node.publish("a", "\"text\"");
+        String table = "\"Odd \"\"Table\"\"?\"";
+        node.awaitCtl("there is no table Odd", "sink", "list");
+        postgres.sql("CREATE TABLE " + table + " (topic text, needed int NOT NULL)");
+        node.awaitCtl(
+                "carillon.yaml, line 8: table .* has no column value, only topic, needed",
+                "sink",
+                "list");
+        postgres.sql("ALTER TABLE " + table + " ADD value jsonb");
+        node.awaitCtl("needs a value for needed", "sink", "list");
+        postgres.sql("ALTER TABLE " + table + " DROP needed");
+
+        postgres.awaitRows("SELECT * FROM " + table, "a|\"text\"");
+    }
+
+    @Test
+    void aUserWhoMayNotMakeTablesGetsTheSchemaForItsOwner() throws Exception {
+        postgres.sql(
+                "CREATE USER writer PASSWORD 'w'; CREATE SCHEMA plant; GRANT USAGE ON SCHEMA plant TO writer");
+        start("", "topics=a", "user=writer", "password=w", "postgres.table=plant.messages");
+        node.awaitCtl("permission denied.*sink schema history", "sink", "list");
+        postgres.sql(
+                node.ctl()
+                        .run("sink", "schema", "history")
+                        .replaceFirst("^[^C]*", "")
+                        .replaceFirst("[^;]*$", ""));
+        postgres.sql(
+                "GRANT INSERT ON plant.messages TO writer; GRANT SELECT, INSERT, UPDATE ON plant.carillon_positions TO writer");
+
+        node.ctl().expect("INSERT 1 into plant.messages", "sink", "test", "history");
+        node.publish("a", "x");
+        postgres.awaitRows("SELECT topic FROM plant.messages ORDER BY 1", "a", "carillon/test");
+    }
+
+    @Test
+    void tlsAndPasswordAreChecked() throws Exception {
+        start("", "topics=a", "postgres.table=secure", "tls.enabled=true");
+        node.awaitCtl("failing.*certification path", "sink", "list");
+        node.close();
+        start(
+                "",
+                "topics=a",
+                "postgres.table=secure",
+                "tls.enabled=true",
+                "tls.ca=" + postgres.authority(),
+                "password=wrong");
+        node.awaitCtl("password authentication failed.*check sinks.history.user", "sink", "list");
+        node.close();
+        start(
+                "",
+                "topics=a",
+                "postgres.table=secure",
+                "tls.enabled=true",
+                "tls.ca=" + postgres.authority());
+        node.publish("a", "x");
+        postgres.awaitRows("SELECT topic FROM secure", "a");
+    }
+
+    @Test
+    void aQueueThatIsBehindTheTargetSkipsWhatThatHas() throws Exception {
+        passOnAndRestore("behind", "1", "2");
+        node.publish("a", "3");
+        node.ctl().expect("goes on", "sink", "resume", "history");
+
+        postgres.awaitRows(
+                "SELECT encode(payload, 'escape') FROM behind ORDER BY 1", "1", "2", "3");
+    }
+
+    @Test
+    void aQueueWithAnotherHistorySkipsNothing() throws Exception {
+        passOnAndRestore("forked");
+        node.publish("a", "in the place of what the target has");
+        node.close();
+        start("", "topics=a", "postgres.table=forked");
+        node.ctl().expect("goes on", "sink", "resume", "history");
+
+        postgres.awaitRows("SELECT count(*) FROM forked", "2");
+    }
+
+    /** The node goes on, paused, from a backup with those messages; the target got at least one. */
+    private void passOnAndRestore(String table, String... inBackup) throws Exception {
+        String[] settings = {"topics=a", "postgres.table=" + table};
+        start("", settings);
+        node.ctl().expect("paused", "sink", "pause", "history");
+        for (String payload : inBackup) {
+            node.publish("a", payload);
+        }
+        node.close();
+        Server.run(List.of("cp", "-a", "data", "backup"), folder.resolve("cp.log"));
+        start("", settings);
+        if (inBackup.length == 0) {
+            node.publish("a", "after the backup");
+        }
+        node.ctl().expect("goes on", "sink", "resume", "history");
+        node.awaitCtl("passing +0 +[12]", "sink", "list");
+        node.close();
+        Files.move(folder.resolve("data"), folder.resolve("lost"));
+        Files.move(folder.resolve("backup"), folder.resolve("data"));
+        start("", settings);
+    }
+}

@@ -1,0 +1,280 @@
+package io.carillon.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.carillon.api.v1.AddUserRequest;
+import io.carillon.mqtt.packet.Connack;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.sink.WebService.Post;
+import io.carillon.testing.AdminCalls;
+import io.carillon.testing.ClientEvent;
+import io.carillon.testing.ConnectRefused;
+import io.carillon.testing.RawClient;
+import io.carillon.testing.RawConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The queues of a sink: what enters them, what they outlive, and what happens when they are full.
+ */
+final class SinkQueueTest {
+    private static final Message MESSAGE = Message.of(Topic.of("a/1"), new byte[] {'x'});
+
+    @TempDir Path folder;
+    @AutoClose private final WebService service = new WebService();
+    @AutoClose private SinkNode node;
+
+    SinkQueueTest() throws IOException {}
+
+    private void start(String... more) throws Exception {
+        List<String> settings =
+                new ArrayList<>(List.of("sinks.s.topics=a/#", "sinks.s.http.url=" + service.url()));
+        Stream.of(more)
+                .map(each -> each.startsWith("auth.") ? each : "sinks.s." + each)
+                .forEach(settings::add);
+        restart(settings.toArray(String[]::new));
+    }
+
+    private void restart(String... settings) throws Exception {
+        if (node != null) {
+            node.close();
+        }
+        node = new SinkNode(folder, "", settings);
+    }
+
+    private void pause() {
+        node.ctl().expect("paused", "sink", "pause", "s");
+    }
+
+    private void resume() {
+        node.ctl().expect("goes on", "sink", "resume", "s");
+    }
+
+    @Test
+    void messagesAndAPauseOutliveARestart() throws Exception {
+        start();
+        pause();
+        node.publish(
+                new Message(
+                        Topic.of("a/1"),
+                        new byte[] {'0'},
+                        MessageProperties.NONE,
+                        System.currentTimeMillis() + 1_000),
+                QoS.AT_MOST_ONCE,
+                false);
+        node.publish("a/1", "1");
+        start();
+
+        node.ctl().expect("\\$sink/s/0 +test +paused +2", "sink", "show", "s");
+        node.ctl().expect("a/1", "queue", "list", "$sink/s/0");
+        node.ctl().expect("the sink is paused", "explain", "--client=$sink/s/0", "--topic=a/1");
+        await().untilAsserted(
+                        () ->
+                                assertTrue(
+                                        node.metrics()
+                                                .matches(
+                                                        "(?s).*carillon_sink_waiting_messages\\{[^}]*} 2.*carillon.*")));
+        assertEquals(List.of(), service.asked());
+        resume();
+        assertEquals(List.of("0", "1"), service.bodies(2));
+    }
+
+    @Test
+    void parallelQueuesShareTheTopicsAndKeepTheirNumber() throws Exception {
+        start("parallel=3", "retained=true");
+        pause();
+        publishToThirtyTopics("1");
+        start("parallel=8", "retained=true");
+        publishToThirtyTopics("2");
+
+        String shown = node.ctl().run("sink", "show", "s");
+        assertEquals(
+                3,
+                Pattern.compile("\\$sink/s/\\d +test +paused +[1-9]")
+                        .matcher(shown)
+                        .results()
+                        .count(),
+                shown);
+        assertFalse(shown.contains("$sink/s/3"), shown);
+        resume();
+        node.awaitCtl("passing +0 +60", "sink", "list");
+        Map<String, String> byTopic =
+                service.taken(60).stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        post -> post.header("Mqtt-Topic"),
+                                        Collectors.mapping(Post::body, Collectors.joining())));
+        assertEquals(Collections.nCopies(30, "12"), List.copyOf(byTopic.values()));
+    }
+
+    private void publishToThirtyTopics(String payload) throws IOException {
+        for (int i = 0; i < 30; i++) {
+            node.publish("a/" + i, payload);
+        }
+    }
+
+    @Test
+    void retainedMessagesComeOnceForEachNewFilter() throws Exception {
+        restart();
+        node.publish(Message.of(Topic.of("a/1"), new byte[] {'a'}), QoS.AT_LEAST_ONCE, true);
+        node.publish(Message.of(Topic.of("b/1"), new byte[] {'b'}), QoS.AT_LEAST_ONCE, true);
+        start("retained=true", "parallel=2");
+        assertEquals("device", service.taken(1).getFirst().header("Mqtt-Client"));
+        start("retained=true", "parallel=2", "topics=a/#, b/#");
+        assertEquals(List.of("a", "b"), service.bodies(2));
+
+        start("retained=true", "parallel=2", "topics=b/#");
+        assertEquals(
+                ReasonCode.NO_MATCHING_SUBSCRIBERS,
+                node.publish(MESSAGE, QoS.AT_LEAST_ONCE, false));
+        node.publish("b/1", "live");
+        assertEquals(List.of("a", "b", "live"), service.bodies(3));
+    }
+
+    @Test
+    void theUserOfAMessageIsKnown() throws Exception {
+        Path users = Files.writeString(folder.resolve("users"), "");
+        start(
+                "http.headers=X-User=${user}",
+                "auth.passwords.file=" + users,
+                "auth.allowAnonymous=true");
+        try (AdminCalls admin = node.admin()) {
+            admin.users()
+                    .addUser(
+                            AddUserRequest.newBuilder()
+                                    .setName("anna")
+                                    .setPassword(ByteString.copyFromUtf8("secret-enough"))
+                                    .build());
+        }
+        try (RawConnection anna = new RawConnection(node.address(), MqttVersion.V5)) {
+            anna.send(
+                    new Connect(
+                            MqttVersion.V5,
+                            "phone",
+                            true,
+                            0,
+                            null,
+                            "anna",
+                            "secret-enough".getBytes(UTF_8),
+                            ConnectProperties.DEFAULT));
+            assertEquals(ReasonCode.SUCCESS, anna.expect(Connack.class).reason());
+            anna.send(new Publish(MESSAGE, QoS.AT_LEAST_ONCE, false, false, 1));
+            assertEquals("anna", service.taken(1).getFirst().header("X-User"));
+        }
+    }
+
+    @Test
+    void aFullQueueAcknowledgesNothingThatItDoesNotHave() throws Exception {
+        start("queue.maxMessages=20");
+        pause();
+        for (int i = 0; i < 19; i++) {
+            node.publish("a/1", "early");
+        }
+        RawClient held = node.connect("held", MqttVersion.V5);
+        held.publish(MESSAGE, QoS.AT_LEAST_ONCE, false);
+        node.awaitCtl("paused +20", "sink", "list");
+        assertEquals(
+                Optional.empty(),
+                held.poll(Duration.ofMillis(50)),
+                "the last tenth is answered late");
+
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, node.publish(MESSAGE, QoS.AT_LEAST_ONCE, false));
+        for (QoS qos : List.of(QoS.AT_LEAST_ONCE, QoS.EXACTLY_ONCE)) {
+            RawClient old = RawClient.durable("old", MqttVersion.V3_1_1);
+            old.connect(node.address());
+            old.connection().send(new Publish(MESSAGE, qos, false, false, 1));
+            old.connection().expectClosed();
+            old.close();
+        }
+        node.ctl()
+                .expect(
+                        7,
+                        "publishers are refused",
+                        "explain",
+                        "--client=$sink/s/0",
+                        "--topic=a/1");
+
+        resume();
+        assertEquals(
+                ReasonCode.SUCCESS,
+                ((ClientEvent.Completed) held.poll(Server.PATIENCE).orElseThrow()).reason());
+        node.awaitCtl("passed on +20(?s).*refused when full +3", "sink", "show", "s");
+        node.publish("a/1", "late");
+        assertEquals("late", service.bodies(21).getLast());
+    }
+
+    @Test
+    void aSinkThatDropsCountsWhatItMisses() throws Exception {
+        start("queue.maxMessages=2", "whenFull=drop");
+        pause();
+        for (int i = 0; i < 5; i++) {
+            node.publish("a/1", "" + i);
+        }
+        resume();
+
+        node.awaitCtl("passed on +2(?s).*dropped when full +3", "sink", "show", "s");
+        assertEquals(List.of("0", "1"), service.bodies(2));
+    }
+
+    @Test
+    void theQueueOfARemovedSinkHoldsNobodyBackAndCanBeDeleted() throws Exception {
+        start();
+        restart("mqtt.queue.maxMessages=2");
+        for (int i = 0; i < 5; i++) {
+            node.publish("a/1", "" + i);
+        }
+
+        node.ctl().expect("s +not configured +2 .*session delete", "sink", "list");
+        node.ctl().expect("with 2 messages", "session", "delete", "$sink/s/0", "--yes");
+        node.ctl().expect("There are none", "sink", "list");
+    }
+
+    @Test
+    void aPurgedOrDeletedQueueGoesOn() throws Exception {
+        start();
+        pause();
+        node.publish("a/1", "purged");
+        node.ctl().expect("1", "queue", "purge", "$sink/s/0", "--yes");
+        node.publish("a/1", "kept");
+        resume();
+        node.awaitCtl("passing +0 +1", "sink", "list");
+        node.ctl().expect("deleted", "session", "delete", "$sink/s/0", "--yes");
+        node.awaitCtl("\\$sink/s/0 +test +passing", "sink", "show", "s");
+        node.publish("a/1", "anew");
+
+        assertEquals(List.of("kept", "anew"), service.bodies(2));
+    }
+
+    @Test
+    void noClientCanHaveTheIdOfAQueue() throws Exception {
+        start();
+        assertThrows(ConnectRefused.class, () -> node.connect("$sink/s/0", MqttVersion.V5));
+    }
+}
