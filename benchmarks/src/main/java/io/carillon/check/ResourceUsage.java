@@ -30,6 +30,11 @@ final class ResourceUsage {
     /** Records what they hold while no client has come. */
     void recordBaseline() throws CompareException, InterruptedException {
         before = all();
+        // Those of a sink are there from the start, and go with their shards to any node.
+        for (Resource led : List.of(Resource.SESSIONS, Resource.SUBSCRIPTIONS)) {
+            long ofAll = before.stream().mapToLong(held -> held.getOrDefault(led, 0L)).sum();
+            before.forEach(held -> held.put(led, ofAll));
+        }
         record(before, false);
     }
 
