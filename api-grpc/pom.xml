@@ -73,7 +73,82 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/console</directory>
+        <targetPath>console</targetPath>
+        <excludes>
+          <exclude>README.md</exclude>
+          <exclude>**/*.d.ts</exclude>
+        </excludes>
+      </resource>
+    </resources>
     <plugins>
+      <!-- The console's libraries, from npm by way of Maven Central: the build needs no Node.js. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>console-libraries</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.mvnpm</groupId>
+                  <artifactId>lit-html</artifactId>
+                  <version>3.3.3</version>
+                  <includes>**/3.3.3/lit-html.js,**/3.3.3/LICENSE</includes>
+                  <outputDirectory>${project.build.outputDirectory}/console/lib/lit-html</outputDirectory>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>uplot</artifactId>
+                  <version>1.6.30</version>
+                  <includes>**/uPlot.esm.js,**/uPlot.min.css,**/1.6.30/LICENSE</includes>
+                  <outputDirectory>${project.build.outputDirectory}/console/lib/uplot</outputDirectory>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.4</version>
+        <executions>
+          <execution>
+            <id>openapi</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>--sun-misc-unsafe-memory-access=allow</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>io.carillon.api.http.OpenApi</argument>
+                <argument>${project.build.directory}/descriptors.pb</argument>
+                <argument>${project.version}</argument>
+                <argument>${project.build.outputDirectory}/console/api/v1/openapi.json</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The jar names those beside it that it needs: carillonctl starts with these, and not with all of a broker. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -105,20 +180,36 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <protocVersion>${protobuf.version}</protocVersion>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
-              <groupId>io.grpc</groupId>
-              <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${grpc.version}</version>
-              <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
         </configuration>
         <executions>
           <execution>
             <goals>
               <goal>generate</goal>
             </goals>
+            <configuration>
+              <binaryMavenPlugins>
+                <binaryMavenPlugin>
+                  <groupId>io.grpc</groupId>
+                  <artifactId>protoc-gen-grpc-java</artifactId>
+                  <version>${grpc.version}</version>
+                  <options>@generated=omit</options>
+                </binaryMavenPlugin>
+              </binaryMavenPlugins>
+            </configuration>
+          </execution>
+          <!-- With their comments, for the OpenAPI document. Apart, or each build would compile all anew. -->
+          <execution>
+            <id>descriptors</id>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <javaEnabled>false</javaEnabled>
+              <incrementalCompilation>false</incrementalCompilation>
+              <outputDescriptorFile>${project.build.directory}/descriptors.pb</outputDescriptorFile>
+              <outputDescriptorIncludeImports>true</outputDescriptorIncludeImports>
+              <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,23 +1,10 @@
 // Runs the scenario on pages in headless Chromium, with each protocol version after the other, and
 // prints a line of JSON for each: its result. What else it prints says how far it is.
 // node run.mjs CHROMIUM PAGE_URL BROKER_URL TOPIC CLIENT_ID PROTOCOL_VERSION...
-import { chromium } from 'playwright-core';
+import { launch } from './chromium.mjs';
 
 const [executablePath, page, broker, topic, clientId, ...versions] = process.argv.slice(2);
-const browser = await chromium.launch({
-  executablePath,
-  timeout: 0, // whoever started this has a deadline
-  args: [
-    '--headless',
-    '--no-sandbox',
-    '--disable-gpu',
-    '--disable-quic',
-    '--no-first-run',
-    '--disable-background-networking',
-    '--disable-component-update',
-    '--disable-sync',
-  ],
-});
+const browser = await launch(executablePath);
 try {
   console.log('the browser runs');
   for (const version of versions) {

@@ -492,8 +492,17 @@ admin:
   #bind: 127.0.0.1:9883
   # File of who may call: lines of NAME, read, operate or admin, and SHA-256 of the token
   #tokens: admin-tokens
+  # Roles of users of auth.passwords.file, who then log in with their passwords
+  #users: ana=admin, ben=read
   # Let other hosts call without TLS; for where something else encrypts
   #allowPlaintext: false
+  http:
+    # Serve the console, and the admin API as JSON
+    #enabled: true
+    # HOST:PORT of both; if it is not set and the default port is taken, a free one
+    #bind: 127.0.0.1:8480
+    # Most requests a second from one address
+    #requestRate: 2000
   tls:
     # PEM file of the admin API's certificate and its chain
     #certificate: server.pem

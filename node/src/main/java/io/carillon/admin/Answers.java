@@ -113,6 +113,15 @@ public final class Answers {
             case READ_TRACE -> answer.setTraced(diagnosis.read(question.getReadTrace())).build();
             case MEASURE_TRAFFIC ->
                     answer.setTraffic(diagnosis.measure(question.getMeasureTraffic())).build();
+            case GET_HISTORY -> answer.setHistory(diagnosis.history().history()).build();
+            case LIST_DISCONNECTS ->
+                    answer.setDisconnects(
+                                    diagnosis
+                                            .explainer()
+                                            .disconnects(
+                                                    question.getListDisconnects().getClientId()))
+                            .build();
+            case GET_CLIENT_LIMITS -> answer.setClientLimits(clients.limits()).build();
             case GET_CONFIGURATION -> answer.setConfiguration(maintenance.describe()).build();
             case LIST_LOG_LEVELS -> answer.setLogLevels(maintenance.logLevels()).build();
             case SET_LOG_LEVEL ->

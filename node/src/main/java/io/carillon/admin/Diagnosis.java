@@ -2,6 +2,7 @@ package io.carillon.admin;
 
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.trace.Traces;
+import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FollowMessage;
@@ -12,7 +13,8 @@ import io.carillon.api.between.Traced;
 import io.carillon.api.between.Traffic;
 
 /** Tells why a message does or does not arrive here, and what goes on. Calls block. */
-public record Diagnosis(Explainer explainer, Traces traces, TrafficMeter meter) {
+public record Diagnosis(
+        Explainer explainer, Traces traces, TrafficMeter meter, TrafficHistory history) {
 
     MessagePath follow(FollowMessage question) throws Refused {
         return explainer.follow(question.getMessage());

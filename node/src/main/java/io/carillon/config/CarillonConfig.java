@@ -18,6 +18,7 @@ import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.listener.MqttSnConfig;
 import io.carillon.config.node.AdminConfig;
+import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.AdminTlsConfig;
 import io.carillon.config.node.HttpKeys;
 import io.carillon.config.node.LogConfig;
@@ -106,6 +107,7 @@ public record CarillonConfig(
                                     "admin",
                                     "The admin API, for carillonctl and others.",
                                     AdminConfig.KEYS,
+                                    AdminHttpConfig.KEYS,
                                     AdminTlsConfig.KEYS),
                             Section.of(
                                     "http",

@@ -17,9 +17,11 @@ import io.carillon.admin.explain.Routes;
 import io.carillon.admin.message.Feeds;
 import io.carillon.admin.message.MessageAnswers;
 import io.carillon.admin.trace.Traces;
+import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
 import io.carillon.admin.trace.Watchers;
 import io.carillon.admin.user.UserAnswers;
+import io.carillon.api.http.HttpListener;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.api.server.AdminServer;
 import io.carillon.api.v1.Listener;
@@ -29,8 +31,11 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.Version;
 import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.AdminConfig;
+import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
+import io.carillon.config.schema.BindAddress;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.listen.BoundListener;
@@ -44,10 +49,12 @@ import io.carillon.sink.SinkStatus;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Subscriber;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -70,34 +77,72 @@ record AdminApi(
         Supplier<@Nullable Listeners> listeners) {
 
     /**
+     * Where it is served.
+     *
+     * @param console the URL of the console and the JSON API, if they are
+     */
+    record Addresses(InetSocketAddress grpc, Optional<String> console) {}
+
+    /**
      * Serves it, also while the node is not ready: it can tell why.
      *
-     * @throws StartException if its address can't be bound, or what it needs is not there
+     * @throws StartException if an address can't be bound, or what it needs is not there
      */
-    AdminServer start() throws StartException {
+    Addresses start(ShutdownStack parts) throws StartException {
         CarillonConfig config = config();
+        TrafficHistory history =
+                parts.add(
+                        "traffic history",
+                        TrafficHistory.start(metrics, core.time(), core.ioLoops().group()));
         Feeds feeds =
                 new Feeds(
                         core.trie(),
                         core.deployment().routes(),
                         core.deliveryLoops().deliveryLoops().size());
-        NodeControl control = new NodeControl(name(), answers(), core.deployment().others(), feeds);
+        NodeControl control =
+                new NodeControl(name(), answers(history), core.deployment().others(), feeds);
+        AdminServer server = parts.add("admin API", serveGrpc(control));
+        Optional<AdminHttpConfig> http = config.admin().http();
+        return new Addresses(
+                server.address(),
+                http.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(parts.add("console", serveHttp(server, http.get())).url()));
+    }
+
+    private AdminServer serveGrpc(NodeControl control) throws StartException {
+        AdminConfig admin = config().admin();
         try {
             return AdminServer.start(
-                    Limits.admin(config.admin(), config.dataDir()),
+                    AdminSetup.grpc(config(), core.access().passwords()),
                     control,
                     counts,
                     new PortGuard("admin.bind", refusals));
         } catch (PemException e) {
             throw new StartException("the admin API can't use admin.tls: " + e.getMessage());
         } catch (IOException e) {
-            throw new StartException(
-                    "the admin API can't be served at admin.bind "
-                            + config.admin().bind()
-                            + ": "
-                            + Objects.requireNonNullElse(e.getCause(), e).getMessage()
-                            + "; mend that, or choose another port or stop what uses it");
+            throw notServed("admin.bind", admin.bind(), e);
         }
+    }
+
+    private HttpListener serveHttp(AdminServer server, AdminHttpConfig http) throws StartException {
+        try {
+            return server.serveHttp(
+                    AdminSetup.http(config(), http), new PortGuard("admin.http.bind", refusals));
+        } catch (IOException e) {
+            throw notServed("admin.http.bind", http.bind(), e);
+        }
+    }
+
+    private static StartException notServed(String key, BindAddress bind, IOException e) {
+        return new StartException(
+                "the admin API can't be served at "
+                        + key
+                        + " "
+                        + bind
+                        + ": "
+                        + Objects.requireNonNullElse(e.getCause(), e).getMessage()
+                        + "; mend that, or choose another port or stop what uses it");
     }
 
     private CarillonConfig config() {
@@ -108,7 +153,7 @@ record AdminApi(
         return config().get(NodeKeys.NAME);
     }
 
-    private Answers answers() {
+    private Answers answers(TrafficHistory history) {
         Path dataDir = config().dataDir();
         return new Answers(
                 new NodeFacts(
@@ -128,7 +173,8 @@ record AdminApi(
                         name(),
                         connections.admin(),
                         core.shards().admin(),
-                        core.trie().directory()),
+                        core.trie().directory(),
+                        AdminSetup.clientLimits(config())),
                 new MessageAnswers(
                         name(),
                         core.trie(),
@@ -136,7 +182,7 @@ record AdminApi(
                         core.messages(),
                         config().get(MqttKeys.MAX_PACKET_SIZE),
                         core.time()),
-                diagnosis(),
+                diagnosis(history),
                 new UserAnswers(core.access().passwords().map(PasswordLogins::file)),
                 new AccessRules(name(), core.access().access(), core.access().rules()),
                 new BanAnswers(core.bans(), core.time()),
@@ -149,7 +195,7 @@ record AdminApi(
                         core.time()));
     }
 
-    private Diagnosis diagnosis() {
+    private Diagnosis diagnosis(TrafficHistory history) {
         Watchers watchers = new Watchers(core.deliveryLoops(), core.shards());
         DeliveryLoops all =
                 new DeliveryLoops(
@@ -165,7 +211,8 @@ record AdminApi(
                         core.shardDelivery()),
                 new Traces(name(), watchers, core.ioLoops().group()),
                 new TrafficMeter(
-                        name(), metrics, core.deliveryLoops(), watchers, core.ioLoops().group()));
+                        name(), metrics, core.deliveryLoops(), watchers, core.ioLoops().group()),
+                history);
     }
 
     private String nodeOf(Subscriber subscriber) {

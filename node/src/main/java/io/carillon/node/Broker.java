@@ -70,7 +70,7 @@ public final class Broker implements AutoCloseable {
     private final ShutdownStack parts = new ShutdownStack();
     private final Listeners listeners;
     private Optional<InetSocketAddress> httpAddress = Optional.empty();
-    private Optional<InetSocketAddress> adminAddress = Optional.empty();
+    private Optional<AdminApi.Addresses> adminAddresses = Optional.empty();
     private String stored = "";
     private CompletableFuture<Void> serving = new CompletableFuture<>();
     private CompletableFuture<String> over = new CompletableFuture<>();
@@ -203,7 +203,7 @@ public final class Broker implements AutoCloseable {
                             bridges,
                             sinks,
                             opened::get);
-            adminAddress = Optional.of(parts.add("admin API", admin.start()).address());
+            adminAddresses = Optional.of(admin.start(parts));
         }
         if (config.get(SysKeys.INTERVAL) > 0) {
             long intervalMillis = config.get(SysKeys.INTERVAL);
@@ -286,7 +286,12 @@ public final class Broker implements AutoCloseable {
 
     /** Where the admin API is served, if it is. */
     public Optional<InetSocketAddress> adminAddress() {
-        return adminAddress;
+        return adminAddresses.map(AdminApi.Addresses::grpc);
+    }
+
+    /** The URL of the console and the JSON API, if they are served. */
+    public Optional<String> consoleUrl() {
+        return adminAddresses.flatMap(AdminApi.Addresses::console);
     }
 
     /**
@@ -312,9 +317,10 @@ public final class Broker implements AutoCloseable {
                                 httpAddress.stream()
                                         .map(BoundListener::hostAndPort)
                                         .map("http "::concat),
-                                adminAddress.stream()
+                                adminAddress().stream()
                                         .map(BoundListener::hostAndPort)
-                                        .map("admin "::concat))
+                                        .map("admin "::concat),
+                                consoleUrl().stream().map("console "::concat))
                         .flatMap(Function.identity())
                         .collect(Collectors.joining(", "))
                 + "; "

@@ -1,8 +1,6 @@
 package io.carillon.node;
 
 import io.carillon.address.AddressGroups;
-import io.carillon.api.access.Role;
-import io.carillon.api.server.AdminSettings;
 import io.carillon.bridge.Bridges;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.SyncPolicy;
@@ -10,8 +8,6 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.TakeoverPolicy;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.cluster.ClusterKeys;
-import io.carillon.config.node.AdminConfig;
-import io.carillon.config.node.AdminTlsConfig;
 import io.carillon.config.node.Fsync;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.QueuePolicy;
@@ -29,7 +25,6 @@ import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.storage.rocks.RocksSettings;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -212,29 +207,6 @@ final class Limits {
                     case Fsync.Every(long millis) -> new SyncPolicy.Interval(millis);
                     case Fsync.Os() -> new SyncPolicy.LeftToSystem();
                 });
-    }
-
-    static AdminSettings admin(AdminConfig admin, Path dataDir) {
-        return new AdminSettings(
-                admin.bind().toSocketAddress(),
-                dataDir,
-                admin.tokens(),
-                admin.tls()
-                        .map(
-                                tls ->
-                                        new AdminSettings.Tls(
-                                                tls.certificate(),
-                                                tls.privateKey(),
-                                                tls.privateKeyPassword(),
-                                                tls.clientCa())),
-                roles(admin.tls().map(AdminTlsConfig::clients).orElse(Map.of())));
-    }
-
-    private static Map<String, Role> roles(Map<String, String> clients) {
-        return clients.entrySet().stream()
-                .collect(
-                        Collectors.toMap(
-                                Map.Entry::getKey, each -> Role.of(each.getValue()).orElseThrow()));
     }
 
     private static QueueLimits queue(CarillonConfig config) {

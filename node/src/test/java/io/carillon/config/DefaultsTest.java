@@ -14,6 +14,7 @@ import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerType;
 import io.carillon.config.listener.MqttSnConfig;
 import io.carillon.config.node.AdminConfig;
+import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.LogConfig;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.schema.BindAddress;
@@ -33,6 +34,9 @@ final class DefaultsTest {
             admin.allowPlaintext false
             admin.bind 127.0.0.1:9883
             admin.enabled true
+            admin.http.bind 127.0.0.1:8480
+            admin.http.enabled true
+            admin.http.requestRate 2000
             auth.allowAnonymous LOOPBACK
             auth.certificate.clientId NONE
             auth.certificate.userName CN
@@ -185,7 +189,13 @@ final class DefaultsTest {
         assertEquals(Optional.empty(), config.clusterTls());
         assertEquals(Map.of(), config.bridges());
         assertEquals(
-                new AdminConfig(true, loopback(9883), Optional.empty(), Optional.empty()),
+                new AdminConfig(
+                        true,
+                        loopback(9883),
+                        Optional.empty(),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.of(new AdminHttpConfig(loopback(8480), false, 2_000))),
                 config.admin());
         assertEquals(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.INFO), config.log());
         assertEquals(MemoryBudget.PLENTY, config.memory());

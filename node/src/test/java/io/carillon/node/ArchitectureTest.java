@@ -240,6 +240,7 @@ final class ArchitectureTest {
                             "io.carillon.bridge..",
                             "io.carillon.mqtt.codec..",
                             "io.carillon.node..",
+                            "io.carillon.api.http..",
                             "io.carillon.api.server..",
                             "io.carillon.cluster.link.grpc..")
                     .should()

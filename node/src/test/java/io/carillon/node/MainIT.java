@@ -54,7 +54,7 @@ final class MainIT {
                     line.matches(
                             "carillon ready in \\d+ ms: tcp mqtt 127\\.0\\.0\\.1:\\d+, websocket ws"
                                     + " 127\\.0\\.0\\.1:\\d+/mqtt, http 127\\.0\\.0\\.1:\\d+, admin"
-                                    + " 127\\.0\\.0\\.1:\\d+; fsync always; data in "
+                                    + " 127\\.0\\.0\\.1:\\d+, console http://127\\.0\\.0\\.1:\\d+; fsync always; data in "
                                     + data()
                                     + " \\(new and empty\\)"),
                     line);

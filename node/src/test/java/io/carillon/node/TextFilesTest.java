@@ -51,7 +51,7 @@ final class TextFilesTest {
             Set.of(
                     "io.carillon.admin.Backups",
                     "io.carillon.api.cli.Restoration",
-                    "io.carillon.api.cli.connect.SocketTable",
+                    "io.carillon.api.access.SocketTable",
                     "io.carillon.storage.rocks.DataDirectory",
                     "io.carillon.storage.rocks.Diagnosis");
 

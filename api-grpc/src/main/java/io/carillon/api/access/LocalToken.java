@@ -25,8 +25,10 @@ public final class LocalToken {
 
     private final Path file;
     private final byte[] token;
+    private final int owner;
 
-    private LocalToken(Path file, byte[] token) {
+    private LocalToken(Path file, byte[] token, int owner) {
+        this.owner = owner;
         this.file = file;
         this.token = token;
     }
@@ -47,11 +49,16 @@ public final class LocalToken {
                                 PosixFilePermissions.fromString("rw-------")));
         Files.writeString(next, token + "\n");
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        return new LocalToken(file, bytes(token));
+        return new LocalToken(file, bytes(token), (int) Files.getAttribute(file, "unix:uid"));
     }
 
     boolean matches(String other) {
         return MessageDigest.isEqual(token, bytes(other));
+    }
+
+    /** The id of the user who can read it. */
+    int owner() {
+        return owner;
     }
 
     Path file() {

@@ -9,20 +9,35 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds who calls: by a bearer token, or by the certificate of the connection. Any thread.
+ * Finds who calls: by a bearer token, a password, or the certificate of the connection. Any thread;
+ * may block.
  *
  * @param local the token for calls from this host
  * @param certificates the roles of client certificates by the common name of their subject
  */
-public record Login(LocalToken local, Optional<TokenFile> tokens, Map<String, Role> certificates) {
-    static final Metadata.Key<String> AUTHORIZATION =
+public record Login(
+        LocalToken local,
+        Optional<TokenFile> tokens,
+        Map<String, Role> certificates,
+        AdminUsers users) {
+    /**
+     * Finds the user of this host whose program calls; given by callers that have no means to read
+     * a token by themselves.
+     */
+    public static final Attributes.Key<Supplier<OptionalInt>> PEER_USER =
+            Attributes.Key.create("peer-user");
+
+    public static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final String SCHEME = "bearer ";
+    private static final String BASIC = "basic ";
 
     public Login {
         certificates = Map.copyOf(certificates);
@@ -41,7 +56,11 @@ public record Login(LocalToken local, Optional<TokenFile> tokens, Map<String, Ro
         String authorization = headers.get(AUTHORIZATION);
         if (authorization == null) {
             return byCertificate(connection, address)
+                    .or(() -> here ? asOwner(connection, address) : Optional.empty())
                     .orElseThrow(() -> refused("no token and no certificate with a role", here));
+        }
+        if (remote != null && authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+            return users.find(authorization.substring(BASIC.length()).strip(), remote);
         }
         if (!authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             throw refused("an authorization header that is not 'Bearer TOKEN'", here);
@@ -61,6 +80,18 @@ public record Login(LocalToken local, Optional<TokenFile> tokens, Map<String, Ro
                 && inet.getAddress() != null
                 && inet.getAddress().isLoopbackAddress()
                 && ForwardingHeaders.find(headers.keys()) == null;
+    }
+
+    /**
+     * The user who owns the local token need not show it. Not once there are other log-ins: then a
+     * proxy of the same user may stand before the node.
+     */
+    private Optional<Caller> asOwner(Attributes connection, String address) {
+        Supplier<OptionalInt> peer = connection.get(PEER_USER);
+        boolean onlyLocal = tokens.isEmpty() && certificates.isEmpty() && users.roles().isEmpty();
+        return onlyLocal && peer != null && peer.get().equals(OptionalInt.of(local.owner()))
+                ? Optional.of(new Caller("local", Role.ADMIN, address))
+                : Optional.empty();
     }
 
     private Optional<Caller> byCertificate(Attributes connection, String address) {

@@ -19,6 +19,7 @@ import io.carillon.api.v1.TraceRequest;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.grpc.MethodDescriptor;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The role that each method of the admin API needs, as its comment in the .proto file says. */
@@ -42,6 +43,10 @@ public final class Permissions {
                 MessageServiceGrpc.getSumRetainedMethod(),
                 DiagnosisServiceGrpc.getExplainMethod(),
                 DiagnosisServiceGrpc.getTopMethod(),
+                DiagnosisServiceGrpc.getGetHistoryMethod(),
+                DiagnosisServiceGrpc.getListDisconnectsMethod(),
+                ClientServiceGrpc.getGetClientLimitsMethod(),
+                UserServiceGrpc.getGetCallerMethod(),
                 AclServiceGrpc.getCheckAclMethod(),
                 BanServiceGrpc.getListBansMethod(),
                 BridgeServiceGrpc.getListBridgesMethod(),
@@ -100,6 +105,15 @@ public final class Permissions {
                     default -> false;
                 };
         return payloads ? ADMIN : of(method);
+    }
+
+    /** The methods that a role may call, as SERVICE/METHOD. */
+    public static List<String> granted(Role role) {
+        return ROLES.entrySet().stream()
+                .filter(each -> role.includes(each.getValue()))
+                .map(each -> each.getKey().substring(each.getKey().lastIndexOf('.') + 1))
+                .sorted()
+                .toList();
     }
 
     private static void need(Role role, MethodDescriptor<?, ?>... methods) {

@@ -4,10 +4,10 @@ import io.carillon.api.BrokerControl;
 import io.carillon.api.access.LocalToken;
 import io.carillon.api.access.Login;
 import io.carillon.api.access.TokenFile;
-import io.grpc.BindableService;
+import io.carillon.api.http.HttpListener;
+import io.carillon.api.http.HttpSettings;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
-import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -15,15 +15,14 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The gRPC server of a node's admin API. One thread has its connections; calls run on virtual
- * threads of their own. Any thread.
+ * The server of a node's admin API, for gRPC and for HTTP. One thread has its connections; calls
+ * run on virtual threads of their own. Any thread.
  */
 public final class AdminServer implements AutoCloseable {
     private static final long STOP_SECONDS_MAX = 2;
@@ -52,13 +51,19 @@ public final class AdminServer implements AutoCloseable {
     private final EventLoopGroup loop;
     private final Certificates certificates;
     private final ExecutorService calls;
+    private final Services services;
 
     private AdminServer(
-            Server server, EventLoopGroup loop, Certificates certificates, ExecutorService calls) {
+            Server server,
+            EventLoopGroup loop,
+            Certificates certificates,
+            ExecutorService calls,
+            Services services) {
         this.server = server;
         this.loop = loop;
         this.certificates = certificates;
         this.calls = calls;
+        this.services = services;
     }
 
     /**
@@ -79,7 +84,12 @@ public final class AdminServer implements AutoCloseable {
                         ? Optional.of(new TokenFile(settings.tokens().get()))
                         : Optional.empty();
         Login login =
-                new Login(LocalToken.write(settings.localToken()), tokens, settings.certificates());
+                new Login(
+                        LocalToken.write(settings.localToken()),
+                        tokens,
+                        settings.certificates(),
+                        settings.users());
+        Services services = new Services(control, login, counts);
         Certificates certificates = Certificates.read(settings.tls());
         ExecutorService calls =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("admin-", 0).factory());
@@ -89,7 +99,7 @@ public final class AdminServer implements AutoCloseable {
                         Thread.ofPlatform().name("admin-io").daemon().factory(),
                         NioIoHandler.newFactory());
         NioServerSocketChannel socket = new NioServerSocketChannel();
-        socket.pipeline().addLast(entrance);
+
         try {
             NettyServerBuilder server =
                     NettyServerBuilder.forAddress(settings.bind(), certificates.credentials())
@@ -105,13 +115,8 @@ public final class AdminServer implements AutoCloseable {
                             .maxInboundMetadataSize(HEADER_BYTES_MAX)
                             .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                             .permitKeepAliveTime(CALLER_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                            .intercept(
-                                    new AuthInterceptor(
-                                            login,
-                                            counts,
-                                            socket.pipeline()::fireUserEventTriggered));
-            services(control).forEach(server::addService);
-            return new AdminServer(server.build().start(), loop, certificates, calls);
+                            .addServices(services.behind(socket, entrance));
+            return new AdminServer(server.build().start(), loop, certificates, calls, services);
         } catch (IOException e) {
             stop(loop);
             certificates.close();
@@ -120,21 +125,17 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    private static List<BindableService> services(BrokerControl control) {
-        NodeFanOut nodes = new NodeFanOut(control);
-        return List.of(
-                new ClusterApi(nodes),
-                new MaintenanceApi(nodes),
-                new ClientApi(nodes),
-                new MessageApi(nodes, control),
-                new DiagnosisApi(nodes),
-                new UserApi(nodes),
-                new AclApi(nodes),
-                new BanApi(nodes),
-                new BridgeApi(nodes),
-                new SinkApi(nodes),
-                new HealthApi(nodes),
-                ProtoReflectionServiceV1.newInstance());
+    /**
+     * Serves the same as JSON, and the console.
+     *
+     * @param entrance as for {@link #start}, and another one
+     * @throws IOException if the address can't be bound
+     */
+    public HttpListener serveHttp(HttpSettings settings, ChannelHandler entrance)
+            throws IOException {
+        NioServerSocketChannel socket = new NioServerSocketChannel();
+        return HttpListener.start(
+                settings, socket, loop, certificates.forHttp(), services.behind(socket, entrance));
     }
 
     /** Where it is bound. */

@@ -1,5 +1,6 @@
 package io.carillon.api.server;
 
+import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.Role;
 import io.carillon.pem.KeyPassword;
 import java.net.InetSocketAddress;
@@ -19,7 +20,8 @@ public record AdminSettings(
         Path localToken,
         Optional<Path> tokens,
         Optional<Tls> tls,
-        Map<String, Role> certificates) {
+        Map<String, Role> certificates,
+        AdminUsers users) {
     /**
      * Files in PEM.
      *

@@ -6,6 +6,8 @@ import io.carillon.api.access.Caller;
 import io.carillon.api.access.Login;
 import io.carillon.api.access.Permissions;
 import io.carillon.api.access.Role;
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -27,6 +29,9 @@ import java.util.function.Consumer;
  * of the API for everybody on this host and for any role.
  */
 final class AuthInterceptor implements ServerInterceptor {
+    /** Who calls, for the method that is called. */
+    static final Context.Key<Caller> CALLER = Context.key("caller");
+
     private final Login login;
     private final AdminCounts counts;
     private final Consumer<SocketAddress> known;
@@ -53,7 +58,10 @@ final class AuthInterceptor implements ServerInterceptor {
                 known.accept(from);
             }
             AuditedCall<Q, A> audited = new AuditedCall<>(call, caller);
-            return new Requests<>(next.startCall(audited, headers), audited, caller, counts);
+            Listener<Q> method =
+                    Contexts.interceptCall(
+                            Context.current().withValue(CALLER, caller), audited, headers, next);
+            return new Requests<>(method, audited, caller, counts);
         } catch (Refused e) {
             counts.unknown().increment();
             Audit.refused(

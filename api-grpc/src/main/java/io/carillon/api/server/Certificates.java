@@ -9,6 +9,10 @@ import io.grpc.ServerCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.TlsServerCredentials.ClientAuth;
 import io.grpc.util.AdvancedTlsX509KeyManager;
+import io.netty.handler.codec.http2.Http2SecurityUtil;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +20,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -79,6 +84,24 @@ final class Certificates implements AutoCloseable {
 
     ServerCredentials credentials() {
         return credentials;
+    }
+
+    /** The same for HTTP; empty without TLS. */
+    Optional<SslContext> forHttp() throws IOException {
+        if (!(credentials instanceof TlsServerCredentials tls)) {
+            return Optional.empty();
+        }
+        SslContextBuilder context =
+                SslContextBuilder.forServer(
+                        Objects.requireNonNull(tls.getKeyManagers()).getFirst());
+        if (tls.getTrustManagers() != null) {
+            context.trustManager(tls.getTrustManagers().getFirst())
+                    .clientAuth(io.netty.handler.ssl.ClientAuth.OPTIONAL);
+        }
+        return Optional.of(
+                context.protocols("TLSv1.3", "TLSv1.2")
+                        .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
+                        .build());
     }
 
     @Override

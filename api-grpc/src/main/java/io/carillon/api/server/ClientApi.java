@@ -7,11 +7,13 @@ import io.carillon.api.between.Coverage;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Client;
+import io.carillon.api.v1.ClientLimits;
 import io.carillon.api.v1.ClientServiceGrpc.ClientServiceImplBase;
 import io.carillon.api.v1.DeleteSessionRequest;
 import io.carillon.api.v1.DeleteSessionResponse;
 import io.carillon.api.v1.DisconnectClientRequest;
 import io.carillon.api.v1.DisconnectClientResponse;
+import io.carillon.api.v1.GetClientLimitsRequest;
 import io.carillon.api.v1.GetClientRequest;
 import io.carillon.api.v1.GiveSessionRequest;
 import io.carillon.api.v1.GiveSessionResponse;
@@ -54,6 +56,20 @@ final class ClientApi extends ClientServiceImplBase {
     @Override
     public void getClient(GetClientRequest request, StreamObserver<Client> caller) {
         Reply.one(caller, () -> find(checked(request.getClientId())));
+    }
+
+    @Override
+    public void getClientLimits(
+            GetClientLimitsRequest request, StreamObserver<ClientLimits> caller) {
+        Reply.one(
+                caller,
+                () ->
+                        nodes.ask(
+                                        nodes.self(),
+                                        NodeQuestion.newBuilder()
+                                                .setGetClientLimits(request)
+                                                .build())
+                                .getClientLimits());
     }
 
     private Client find(String clientId) throws Refused {

@@ -59,14 +59,14 @@ final class ClusterApi extends ClusterServiceImplBase {
                         .build();
         Reply.many(
                 caller,
-                sink -> {
+                stream -> {
                     if (wanted < 0) {
                         throw new Refused(
                                 Code.INVALID_ARGUMENT, "clients_per_second can't be " + wanted);
                     }
                     nodes.ask(
                             drain.getNode(), NodeQuestion.newBuilder().setDrainNode(drain).build());
-                    new Watch(view).drain(drain.getNode(), sink);
+                    new Watch(view).drain(drain.getNode(), stream);
                 });
     }
 

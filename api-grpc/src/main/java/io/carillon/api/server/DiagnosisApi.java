@@ -1,13 +1,21 @@
 package io.carillon.api.server;
 
+import com.google.protobuf.util.Timestamps;
+import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.v1.Decision;
 import io.carillon.api.v1.DiagnosisServiceGrpc.DiagnosisServiceImplBase;
 import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.Explanation;
+import io.carillon.api.v1.GetHistoryRequest;
+import io.carillon.api.v1.History;
+import io.carillon.api.v1.ListDisconnectsRequest;
+import io.carillon.api.v1.ListDisconnectsResponse;
 import io.carillon.api.v1.TopFrame;
 import io.carillon.api.v1.TopRequest;
 import io.carillon.api.v1.TraceEvent;
 import io.carillon.api.v1.TraceRequest;
 import io.grpc.stub.StreamObserver;
+import java.util.Comparator;
 
 /** The calls for explain, trace and top. */
 final class DiagnosisApi extends DiagnosisServiceImplBase {
@@ -26,11 +34,48 @@ final class DiagnosisApi extends DiagnosisServiceImplBase {
 
     @Override
     public void trace(TraceRequest request, StreamObserver<TraceEvent> caller) {
-        Reply.many(caller, sink -> new Tracing(nodes, request, sink).run());
+        Reply.many(caller, stream -> new Tracing(nodes, request, stream).run());
     }
 
     @Override
     public void top(TopRequest request, StreamObserver<TopFrame> caller) {
-        Reply.many(caller, sink -> new Top(nodes, request).run(sink));
+        Reply.many(caller, stream -> new Top(nodes, request).run(stream));
+    }
+
+    @Override
+    public void getHistory(GetHistoryRequest request, StreamObserver<History> caller) {
+        Reply.one(
+                caller,
+                () ->
+                        HistorySum.of(
+                                nodes.ask(NodeQuestion.newBuilder().setGetHistory(request).build())
+                                        .understood()));
+    }
+
+    @Override
+    public void listDisconnects(
+            ListDisconnectsRequest request, StreamObserver<ListDisconnectsResponse> caller) {
+        Reply.one(
+                caller,
+                () -> {
+                    NodeFanOut.Said said =
+                            nodes.ask(NodeQuestion.newBuilder().setListDisconnects(request).build())
+                                    .understood();
+                    return ListDisconnectsResponse.newBuilder()
+                            .addAllDisconnects(
+                                    said.answers().values().stream()
+                                            .flatMap(
+                                                    answer ->
+                                                            answer
+                                                                    .getDisconnects()
+                                                                    .getDisconnectsList()
+                                                                    .stream())
+                                            .sorted(
+                                                    Comparator.comparing(
+                                                            Decision::getTime,
+                                                            Timestamps.comparator().reversed()))
+                                            .toList())
+                            .build();
+                });
     }
 }

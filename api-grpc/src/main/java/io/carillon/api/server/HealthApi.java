@@ -47,12 +47,12 @@ final class HealthApi extends HealthImplBase {
     public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> caller) {
         Reply.many(
                 caller,
-                sink -> {
+                stream -> {
                     ServingStatus told = ServingStatus.UNKNOWN;
                     while (true) {
                         ServingStatus status = status(request.getService());
                         if (status != told) {
-                            sink.send(response(status));
+                            stream.send(response(status));
                             told = status;
                         }
                         Thread.sleep(WATCH_EVERY);

@@ -86,15 +86,15 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
         MakeBackup look = MakeBackup.newBuilder().setRequest(request).build();
         Reply.many(
                 caller,
-                sink -> {
+                stream -> {
                     BackupProgress progress = backup(look.toBuilder().setBegin(true).build());
                     while (progress.getPath().isEmpty()) {
-                        sink.send(progress);
+                        stream.send(progress);
                         // Nobody counts down: only the end of the call ends it earlier.
                         new CountDownLatch(1).await(LOOK_MILLIS, TimeUnit.MILLISECONDS);
                         progress = backup(look);
                     }
-                    sink.send(progress);
+                    stream.send(progress);
                 });
     }
 

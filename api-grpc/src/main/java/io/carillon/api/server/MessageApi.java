@@ -184,7 +184,7 @@ final class MessageApi extends MessageServiceImplBase {
     public void purgeRetained(PurgeRetainedRequest request, StreamObserver<PurgeProgress> caller) {
         Reply.many(
                 caller,
-                sink -> {
+                stream -> {
                     if (request.getFilter().isEmpty()) {
                         throw new Refused(
                                 Code.INVALID_ARGUMENT, "filter is missing; # stands for all");
@@ -194,7 +194,7 @@ final class MessageApi extends MessageServiceImplBase {
                             .go(
                                     (slice, done) -> {
                                         sums.add(slice.getPrefixesList());
-                                        sink.send(
+                                        stream.send(
                                                 PurgeProgress.newBuilder()
                                                         .setDeleted(sums.messages())
                                                         .setShardsDone(done)
@@ -219,11 +219,11 @@ final class MessageApi extends MessageServiceImplBase {
     public void subscribe(SubscribeRequest request, StreamObserver<SubscribeEvent> caller) {
         Reply.many(
                 caller,
-                sink -> {
+                stream -> {
                     try (MessageFeed feed = control.subscribe(request.getFilter())) {
-                        sink.send(SubscribeEvent.getDefaultInstance());
+                        stream.send(SubscribeEvent.getDefaultInstance());
                         while (true) {
-                            sink.send(feed.next());
+                            stream.send(feed.next());
                         }
                     }
                 });

@@ -3,6 +3,8 @@ package io.carillon.api.server;
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Caller;
+import io.carillon.api.access.Permissions;
 import io.carillon.api.between.FindUsers;
 import io.carillon.api.between.HashPassword;
 import io.carillon.api.between.NodeAnswer;
@@ -10,6 +12,8 @@ import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.between.SetUser;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.ChangeUserResponse;
+import io.carillon.api.v1.GetCallerRequest;
+import io.carillon.api.v1.GetCallerResponse;
 import io.carillon.api.v1.ListUsersRequest;
 import io.carillon.api.v1.ListUsersResponse;
 import io.carillon.api.v1.ReloadUsersRequest;
@@ -29,6 +33,19 @@ final class UserApi extends UserServiceImplBase {
 
     UserApi(NodeFanOut nodes) {
         this.nodes = nodes;
+    }
+
+    @Override
+    public void getCaller(GetCallerRequest request, StreamObserver<GetCallerResponse> caller) {
+        Caller known = AuthInterceptor.CALLER.get();
+        Reply.one(
+                caller,
+                () ->
+                        GetCallerResponse.newBuilder()
+                                .setName(known.name())
+                                .setRole(known.role().toString())
+                                .addAllCalls(Permissions.granted(known.role()))
+                                .build());
     }
 
     @Override

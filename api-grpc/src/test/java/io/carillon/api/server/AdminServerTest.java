@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
+import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.LocalToken;
 import io.carillon.api.access.TokenFile;
 import io.carillon.api.v1.Cluster;
@@ -61,7 +62,8 @@ final class AdminServerTest {
                                 folder,
                                 Optional.of(tokens),
                                 Optional.empty(),
-                                Map.of()),
+                                Map.of(),
+                                AdminUsers.NONE),
                         node,
                         counts,
                         new ChannelInboundHandlerAdapter());

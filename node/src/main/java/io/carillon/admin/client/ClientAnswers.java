@@ -8,6 +8,7 @@ import io.carillon.api.between.ClientParts;
 import io.carillon.api.between.DescribeClients;
 import io.carillon.api.between.FindClients;
 import io.carillon.api.between.FindLargestQueues;
+import io.carillon.api.v1.ClientLimits;
 import io.carillon.api.v1.DeleteSessionRequest;
 import io.carillon.api.v1.DeleteSessionResponse;
 import io.carillon.api.v1.DisconnectClientRequest;
@@ -32,6 +33,7 @@ public final class ClientAnswers {
     private final ClientDescriber portraits;
     private final Queues queues;
     private final LargestQueues largest;
+    private final ClientLimits limits;
 
     /**
      * Answers for a node.
@@ -42,7 +44,9 @@ public final class ClientAnswers {
             String node,
             ConnectionAdmin connections,
             SessionAdmin sessions,
-            SubscriptionIndex directory) {
+            SubscriptionIndex directory,
+            ClientLimits limits) {
+        this.limits = limits;
         this.node = node;
         this.connections = connections;
         LedShards led = new LedShards(sessions);
@@ -50,6 +54,10 @@ public final class ClientAnswers {
         this.portraits = new ClientDescriber(node, connections, sessions);
         this.queues = new Queues(sessions);
         this.largest = new LargestQueues(sessions);
+    }
+
+    public ClientLimits limits() {
+        return limits;
     }
 
     public ClientIds find(FindClients question) throws Refused {

@@ -11,6 +11,7 @@ import io.carillon.api.Refused;
 import io.carillon.api.between.MessagePath;
 import io.carillon.api.between.SessionHere;
 import io.carillon.api.v1.ExplainRequest;
+import io.carillon.api.v1.ListDisconnectsResponse;
 import io.carillon.auth.AccessDecision;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.mqtt.packet.InvalidTopic;
@@ -146,6 +147,13 @@ public final class Explainer {
             }
             return null;
         }
+    }
+
+    /** Why the client's last connection to this node ended, if that is remembered. */
+    public ListDisconnectsResponse disconnects(String clientId) {
+        MessagePath.Builder path = MessagePath.newBuilder();
+        ended(clientId, path);
+        return ListDisconnectsResponse.newBuilder().addAllDisconnects(path.getEndsList()).build();
     }
 
     private void ended(String clientId, MessagePath.Builder path) {

@@ -70,6 +70,9 @@ final class Publishing {
                     Code.INVALID_ARGUMENT,
                     "topics below $SYS are the broker's own; choose another");
         }
+        if (request.getExpiry().getSeconds() < 0) {
+            throw new Refused(Code.INVALID_ARGUMENT, "expiry is negative; leave it out for never");
+        }
         long expires =
                 request.hasExpiry()
                         ? clock.millis() + request.getExpiry().getSeconds() * 1_000

@@ -7,16 +7,25 @@ import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Values;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * The gRPC admin API.
+ * The admin API.
  *
  * @param tokens the file of the tokens that operators have; empty for none
+ * @param users the roles of users of the password file
  * @param tls empty for plain connections
+ * @param http empty if only gRPC is served
  */
 public record AdminConfig(
-        boolean enabled, BindAddress bind, Optional<Path> tokens, Optional<AdminTlsConfig> tls) {
+        boolean enabled,
+        BindAddress bind,
+        Optional<Path> tokens,
+        Map<String, String> users,
+        Optional<AdminTlsConfig> tls,
+        Optional<AdminHttpConfig> http) {
     public static final KeyGroup KEYS = new KeyGroup();
 
     static final Key<Boolean> ENABLED =
@@ -37,6 +46,13 @@ public record AdminConfig(
                     "File of who may call: lines of NAME, read, operate or admin, and SHA-256 of"
                             + " the token");
 
+    static final Key<List<String>> USERS =
+            KEYS.optional(
+                    "admin.users",
+                    AdminTlsConfig.ROLES,
+                    "ana=admin, ben=read",
+                    "Roles of users of auth.passwords.file, who then log in with their passwords");
+
     static final Key<Boolean> ALLOW_PLAINTEXT =
             KEYS.of(
                     "admin.allowPlaintext",
@@ -50,32 +66,43 @@ public record AdminConfig(
                         values.get(ENABLED),
                         values.get(BIND),
                         values.find(TOKENS),
-                        AdminTlsConfig.from(values));
+                        AdminTlsConfig.roles(values.find(USERS).orElse(List.of())),
+                        AdminTlsConfig.from(values),
+                        AdminHttpConfig.from(values, values.get(BIND)));
         if (config.enabled) {
             AdminTlsConfig.check(values, problems);
             values.file(TOKENS, problems);
-            config.check(values, problems);
+            config.check(BIND, config.bind, values, problems);
+            config.http.ifPresent(
+                    http -> config.check(AdminHttpConfig.BIND, http.bind(), values, problems));
+            if (!config.users.isEmpty() && !values.isGiven("auth.passwords.file")) {
+                problems.add(
+                        values.origin(USERS.path()),
+                        "admin.users needs auth.passwords.file, which has their passwords");
+            }
         }
         return config;
     }
 
     /** Nothing is open to other hosts by accident. */
-    private void check(Values values, Problems problems) {
-        if (bind.isLoopback()) {
+    private void check(Key<?> key, BindAddress address, Values values, Problems problems) {
+        if (address.isLoopback()) {
             return;
         }
-        String open = "admin.bind " + bind + " lets other hosts call, ";
+        String open = key.path() + " " + address + " lets other hosts call, ";
         if (tls.isEmpty() && !values.get(ALLOW_PLAINTEXT)) {
             problems.add(
-                    values.origin(BIND.path()),
+                    values.origin(key.path()),
                     open
                             + "and without TLS whoever reads the network gets their tokens: set"
                             + " admin.tls.certificate and admin.tls.privateKey, or bind 127.0.0.1,"
                             + " or set admin.allowPlaintext where something else encrypts");
         }
-        if (tokens.isEmpty() && tls.flatMap(AdminTlsConfig::clientCa).isEmpty()) {
+        if (tokens.isEmpty()
+                && users.isEmpty()
+                && tls.flatMap(AdminTlsConfig::clientCa).isEmpty()) {
             problems.add(
-                    values.origin(BIND.path()),
+                    values.origin(key.path()),
                     open
                             + "and none of them could log in: set admin.tokens, or"
                             + " admin.tls.clientCa and admin.tls.clients, or bind 127.0.0.1");

@@ -4,6 +4,7 @@ import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
+import io.carillon.config.schema.ValueType;
 import io.carillon.config.schema.Values;
 import io.carillon.pem.KeyPassword;
 import java.nio.file.Path;
@@ -28,6 +29,12 @@ public record AdminTlsConfig(
     private static final String PREFIX = "admin.tls.";
 
     public static final KeyGroup KEYS = new KeyGroup();
+
+    static final ValueType<List<String>> ROLES =
+            Types.list(
+                    Types.text(
+                            Pattern.compile("[^=,]+=(read|operate|admin)"),
+                            "NAME=ROLE, with the role read, operate or admin"));
 
     static final Key<Path> CERTIFICATE =
             KEYS.optional(
@@ -55,10 +62,7 @@ public record AdminTlsConfig(
     static final Key<List<String>> CLIENTS =
             KEYS.optional(
                     PREFIX + "clients",
-                    Types.list(
-                            Types.text(
-                                    Pattern.compile("[^=,]+=(read|operate|admin)"),
-                                    "NAME=ROLE, with the role read, operate or admin")),
+                    ROLES,
                     "grafana=read, ops=admin",
                     "Roles of callers' certificates by the common name of their subject");
 
@@ -71,12 +75,6 @@ public record AdminTlsConfig(
         if (!values.isGiven(CERTIFICATE.path()) || !values.isGiven(PRIVATE_KEY.path())) {
             return Optional.empty();
         }
-        Map<String, String> clients =
-                values.find(CLIENTS).orElse(List.of()).stream()
-                        .map(each -> each.split("=", 2))
-                        .collect(
-                                Collectors.toMap(
-                                        pair -> pair[0], pair -> pair[1], (_, last) -> last));
         return Optional.of(
                 new AdminTlsConfig(
                         values.get(CERTIFICATE),
@@ -84,7 +82,14 @@ public record AdminTlsConfig(
                         new KeyPassword(
                                 values.find(PRIVATE_KEY_PASSWORD), PRIVATE_KEY_PASSWORD.path()),
                         values.find(CLIENT_CA),
-                        clients));
+                        roles(values.find(CLIENTS).orElse(List.of()))));
+    }
+
+    /** By their names, from {@link #ROLES}. */
+    static Map<String, String> roles(List<String> pairs) {
+        return pairs.stream()
+                .map(each -> each.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (_, last) -> last));
     }
 
     static void check(Values values, Problems problems) {

@@ -1,5 +1,6 @@
 package io.carillon.api.cli.connect;
 
+import io.carillon.api.access.SocketTable;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

@@ -1,4 +1,4 @@
-package io.carillon.api.cli.connect;
+package io.carillon.api.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -23,6 +23,7 @@ final class SocketTableTest {
                2: 0100007F:C350 0100007F:269B 01 00000000:00000000 00:00000000 00000000   500        0 13 1
                3: 0000000000000000FFFF00000100007F:269C 0000000000000000FFFF00000100007F:C350 01 00000000:00000000 00:00000000 00000000 4294967294 0 14 1
                4: 00000000000000000000000001000000:269B 00000000000000000000000001000000:C350 01 00000000:00000000 00:00000000 00000000  1002 0 15 1
+               5: 0100007F:C351 0100007F:269B 05 00000000:00000000 03:00001700 00000000     0        0 0 3
             """;
 
     private static OptionalInt find(String host, int port, int other) {
@@ -39,6 +40,11 @@ final class SocketTableTest {
         assertEquals(OptionalInt.of(-2), find("127.0.0.1", 9884, 50_000));
         assertEquals(OptionalInt.of(1002), find("::1", 9883, 50_000));
         assertEquals(OptionalInt.empty(), find("127.0.0.1", 9883, 50_001));
+    }
+
+    @Test
+    void aSocketThatWasClosedIsNotRoots() {
+        assertEquals(OptionalInt.empty(), find("127.0.0.1", 50_001, 9883));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.carillon.api.cli.connect;
+package io.carillon.api.access;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,11 +14,15 @@ import java.util.stream.Stream;
  * Finds the users who own sockets of this host, in the tables that Linux shows everybody. Source:
  * proc(5), {@code /proc/net/tcp}.
  */
-final class SocketTable {
+public final class SocketTable {
     private static final List<Path> TABLES =
             List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
 
     private static final int USER = 7;
+
+    /** A socket that its program has closed is shown as root's. */
+    private static final String ESTABLISHED = " 01 ";
+
     private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
 
     private SocketTable() {}
@@ -28,7 +32,8 @@ final class SocketTable {
      *
      * @throws IOException if this is no Linux
      */
-    static OptionalInt userOf(InetSocketAddress end, InetSocketAddress other) throws IOException {
+    public static OptionalInt userOf(InetSocketAddress end, InetSocketAddress other)
+            throws IOException {
         for (Path table : TABLES) {
             try (Stream<String> lines = Files.lines(table)) {
                 OptionalInt user = find(lines, end, other);
@@ -41,8 +46,8 @@ final class SocketTable {
     }
 
     static OptionalInt find(Stream<String> lines, InetSocketAddress end, InetSocketAddress other) {
-        String four = " " + text(end, false) + " " + text(other, false) + " ";
-        String six = " " + text(end, true) + " " + text(other, true) + " ";
+        String four = " " + text(end, false) + " " + text(other, false) + ESTABLISHED;
+        String six = " " + text(end, true) + " " + text(other, true) + ESTABLISHED;
         return lines.filter(line -> line.contains(four) || line.contains(six))
                 .mapToInt(line -> Integer.parseUnsignedInt(line.strip().split("\\s+")[USER]))
                 .findFirst();

@@ -1,0 +1,121 @@
+// Calls of the admin API, and who makes them.
+/** @import { Calls, Given, GetCallerResponse } from 'carillon' */
+
+const TOKEN = 'carillon.token';
+
+/** A token lasts as long as its tab. A password is never stored. */
+let authorization = sessionStorage.getItem(TOKEN) ?? '';
+
+/** @type {GetCallerResponse | undefined} */
+export let caller;
+
+/** Why a call has failed, in the node's words. */
+export class Problem extends Error {
+  /**
+   * @param {string} code
+   * @param {string} detail
+   */
+  constructor(code, detail) {
+    super(detail);
+    this.code = code;
+  }
+}
+
+/**
+ * Finds out who calls: with what is given, else with what the tab has.
+ * @param {{ token: string } | { user: string, password: string }} [given]
+ */
+export async function logIn(given) {
+  if (given && 'token' in given) {
+    authorization = `Bearer ${encodeURI(given.token.trim())}`;
+  } else if (given) {
+    authorization = `Basic ${base64(`${given.user}:${given.password}`)}`;
+  }
+  caller = await call('UserService/GetCaller');
+  if (authorization.startsWith('Bearer')) {
+    sessionStorage.setItem(TOKEN, authorization);
+  }
+}
+
+export function logOut() {
+  authorization = '';
+  caller = undefined;
+  sessionStorage.removeItem(TOKEN);
+}
+
+export const canLogOut = () => authorization !== '';
+
+/** @param {keyof Calls} name */
+export const may = (name) => caller?.calls.includes(name) ?? false;
+
+export const seesPayloads = () => caller?.role === 'admin';
+
+/**
+ * Text as a field of bytes.
+ * @param {string} text
+ */
+export function base64(text) {
+  return btoa(Array.from(new TextEncoder().encode(text), (b) => String.fromCharCode(b)).join(''));
+}
+
+/**
+ * @template {keyof Calls} N
+ * @param {N} name
+ * @param {Given<Calls[N]['request']>} [request]
+ * @returns {Promise<Calls[N]['answer']>}
+ */
+export async function call(name, request) {
+  return (await post(name, request, AbortSignal.timeout(30_000))).json();
+}
+
+/**
+ * The answers of a call that has many. EventSource can't send a token.
+ * @template {keyof Calls} N
+ * @param {N} name
+ * @param {Given<Calls[N]['request']>} request
+ * @param {AbortSignal} signal ends it without an error
+ * @param {(answer: Calls[N]['answer']) => void} take
+ */
+export async function stream(name, request, signal, take) {
+  try {
+    const { body } = await post(name, request, signal);
+    const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
+    let rest = '';
+    for (let part = await reader?.read(); part?.value; part = await reader?.read()) {
+      const events = (rest + part.value).split('\n\n');
+      rest = events.pop() ?? '';
+      for (const event of events) {
+        const [, kind, data] = /^(?:event: (\w+)\n)?data: (.*)$/s.exec(event) ?? [];
+        if (kind === 'end') return;
+        if (data && kind === 'problem') throw problem(JSON.parse(data));
+        if (data) take(JSON.parse(data));
+      }
+    }
+    throw unanswered();
+  } catch (error) {
+    if (!signal.aborted) throw error instanceof Problem ? error : unanswered();
+  }
+}
+
+/**
+ * @param {string} name
+ * @param {unknown} request
+ * @param {AbortSignal} signal
+ */
+async function post(name, request, signal) {
+  const response = await fetch(`api/v1/${name}`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', ...(authorization && { authorization }) },
+    body: JSON.stringify(request ?? {}),
+    signal,
+  }).catch(() => undefined);
+  if (response?.ok) return response;
+  // What is no problem of ours comes from a proxy before the node.
+  if (response?.headers.get('content-type') !== 'application/problem+json') throw unanswered();
+  throw problem(await response.json());
+}
+
+/** @param {{ code: string, detail: string }} json */
+const problem = (json) => new Problem(json.code, json.detail);
+
+const unanswered = () => new Problem('UNAVAILABLE', 'this node does not answer; each other node has the same console');

@@ -1,0 +1,92 @@
+// The frame around the pages, and which of them the address names.
+/** @import { Calls } from 'carillon' */
+import { caller, canLogOut, logIn, logOut, may } from './api.js';
+import { client } from './pages/client.js';
+import { clients } from './pages/clients.js';
+import { explain } from './pages/explain.js';
+import { login } from './pages/login.js';
+import { overview } from './pages/overview.js';
+import { sinks } from './pages/sinks.js';
+import { topics } from './pages/topics.js';
+import { trace } from './pages/trace.js';
+import { html, render } from './toolkit.js';
+import { View } from './view.js';
+
+/** @typedef {{ path: string, title: string, open: (view: View) => void, needs?: keyof Calls, below?: string }} Page */
+
+/** @type {Page} */
+const HOME = { path: '', title: 'Overview', open: overview };
+
+/** @type {Page} */
+const LOGIN = { path: 'login', title: 'Log in', open: (view) => login(view, navigate) };
+
+/** @type {Page[]} */
+const PAGES = [
+  HOME,
+  { path: 'clients', title: 'Clients', open: clients },
+  { path: 'client', title: 'Client', open: client, below: 'clients' },
+  { path: 'topics', title: 'Topics', open: topics },
+  { path: 'explain', title: 'Explain', open: explain },
+  { path: 'trace', title: 'Trace', open: trace, needs: 'DiagnosisService/Trace' },
+  { path: 'sinks', title: 'Sinks and bridges', open: sinks },
+];
+
+const THEME = 'carillon.theme';
+
+/** @type {View | undefined} */
+let shown;
+
+function navigate() {
+  const [, path, query] = /^#?\/?([^?]*)\??(.*)$/s.exec(location.hash) ?? [];
+  const pages = caller ? PAGES.filter((each) => !each.needs || may(each.needs)) : [];
+  const page = pages.find((each) => each.path === path) ?? (caller ? HOME : LOGIN);
+  const first = !shown;
+  shown?.close();
+  shown = new View(new URLSearchParams(query), page === LOGIN ? () => {} : leave);
+  document.title = `${page.title} · Carillon`;
+  render(frame(pages, page, shown), document.body);
+  page.open(shown);
+  // Screen readers then begin at the new page.
+  if (!first) document.querySelector('main')?.focus();
+}
+
+function leave() {
+  logOut();
+  navigate();
+}
+
+function switchTheme() {
+  const root = document.documentElement;
+  const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+  root.dataset.theme = (root.dataset.theme || system) === 'dark' ? 'light' : 'dark';
+  localStorage.setItem(THEME, root.dataset.theme);
+}
+
+/**
+ * @param {Page[]} pages
+ * @param {Page} page
+ * @param {View} view
+ */
+function frame(pages, page, view) {
+  const links = pages
+    .filter((each) => !each.below)
+    .map((each) => {
+      const current = each.path === (page.below ?? page.path);
+      return html`<a href="#/${each.path}" aria-current=${current ? 'page' : 'false'}>${each.title}</a>`;
+    });
+  return html`<header>
+      <span class="brand"><img src="icon.svg" alt="" width="24" height="24">Carillon</span>
+      <nav aria-label="Pages">${links}</nav>
+      <div class="row">
+        ${caller ? html`<span class="quiet"><bdi>${caller.name}</bdi> (${caller.role})</span>` : ''}
+        <button type="button" @click=${switchTheme}>Dark / light</button>
+        ${caller && canLogOut() ? html`<button type="button" @click=${leave}>Log out</button>` : ''}
+      </div>
+    </header>
+    <main tabindex="-1">${view.element}</main>`;
+}
+
+document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? '';
+await logIn().catch(logOut);
+addEventListener('hashchange', navigate);
+navigate();

@@ -1,0 +1,36 @@
+/** @import { View } from '../view.js' */
+import { logIn } from '../api.js';
+import { field, form } from '../parts/forms.js';
+import { section } from '../parts/layout.js';
+import { html } from '../toolkit.js';
+
+/**
+ * @param {View} view
+ * @param {() => void} done
+ */
+export function login(view, done) {
+  /** @param {Parameters<typeof logIn>[0]} given */
+  const attempt = (given) => view.act(() => logIn(given).then(done));
+  const token = [field('Token', 'token', { type: 'password', required: true })];
+  const password = [
+    field('User', 'user', { required: true, complete: 'username' }),
+    field('Password', 'password', { type: 'password', required: true, complete: 'current-password' }),
+  ];
+  view.show(
+    () => html`<div class="login">
+      <h1>Log in</h1>
+      ${section(
+        'With a token',
+        html`<p class="quiet">
+            One of <code>admin.tokens</code>, or on the node’s host the file <code>admin.token</code> in its data directory.
+          </p>
+          ${form('Log in with the token', token, (get) => attempt({ token: get('token') }))}`,
+      )}
+      ${section(
+        'With a password',
+        html`<p class="quiet">For users who have a role in <code>admin.users</code>.</p>
+          ${form('Log in with the password', password, (get) => attempt({ user: get('user'), password: get('password') }))}`,
+      )}
+    </div>`,
+  );
+}

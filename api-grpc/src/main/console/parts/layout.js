@@ -1,0 +1,51 @@
+// Sections, tables and lists of facts.
+import { html } from '../toolkit.js';
+
+/**
+ * @param {string} title
+ * @param {unknown} content
+ */
+export const section = (title, content) => html`<section><h2>${title}</h2>${content}</section>`;
+
+/**
+ * @template T
+ * @param {string} label
+ * @param {T[] | undefined} rows undefined while they are loaded
+ * @param {Record<string, (row: T) => unknown>} columns a name that begins with > is of numbers
+ * @param {string} none what to say without rows
+ */
+export function table(label, rows, columns, none) {
+  if (!rows?.length) return html`<p class="quiet">${rows ? none : 'Loading…'}</p>`;
+  const all = Object.entries(columns).map(([title, cell]) => ({
+    title: title.replace('>', ''),
+    kind: title.startsWith('>') ? 'number' : '',
+    cell,
+  }));
+  return html`<div class="scroll" role="region" aria-label=${label} tabindex="0">
+    <table>
+      <thead><tr>${all.map((c) => html`<th scope="col" class=${c.kind}>${c.title}</th>`)}</tr></thead>
+      <tbody>
+        ${rows.map((row) => html`<tr>${all.map((c) => html`<td class=${c.kind}>${c.cell(row)}</td>`)}</tr>`)}
+      </tbody>
+    </table>
+  </div>`;
+}
+
+/** @param {Record<string, unknown>} all those without a value are left out */
+export const facts = (all) =>
+  html`<dl>
+    ${Object.entries(all)
+      .filter(([, value]) => value !== '' && value !== undefined)
+      .map(([term, value]) => html`<dt>${term}</dt><dd>${value}</dd>`)}
+  </dl>`;
+
+/** @param {{ missingNodes: string[], missingShards: number[] } | undefined} page */
+export function missing(page) {
+  const parts = [
+    ...(page?.missingNodes ?? []).map((node) => `node ${node}`),
+    ...(page?.missingShards ?? []).map((shard) => `shard ${shard}`),
+  ];
+  return parts.length
+    ? html`<p class="notice warn">This may be incomplete: no answer from ${parts.join(', ')}.</p>`
+    : '';
+}

@@ -1,0 +1,4 @@
+import uPlot from 'uplot';
+
+export { html, render } from 'lit-html';
+export { uPlot as Plot };

@@ -1,0 +1,114 @@
+package io.carillon.api.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.carillon.api.v1.ListRetainedResponse;
+import io.grpc.Status;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Writes what a call answers: as JSON, or as server-sent events. */
+final class Answers {
+    private static final JsonFormat.Printer PRINTER =
+            JsonFormat.printer()
+                    .alwaysPrintFieldsWithNoPresence()
+                    .omittingInsignificantWhitespace();
+
+    /** How soon a caller is missed that has closed its connection. */
+    private static final long LOOK_MILLIS = 1_000;
+
+    /** Proxies end connections that are silent for a minute. */
+    private static final int LOOKS_PER_HEARTBEAT = 15;
+
+    private Answers() {}
+
+    static void write(Route route, LocalCall call, Exchange exchange) throws IOException, Problem {
+        // Until the first answer a failure can still be the status.
+        Optional<Message> first = Optional.empty();
+        while (first.isEmpty() && !call.isOver()) {
+            first = next(call, exchange);
+        }
+        if (call.isStream()) {
+            stream(first, call, exchange);
+        } else if (route.form() == Route.Form.GET_RETAINED) {
+            exchange.answer(
+                    retained(
+                            (ListRetainedResponse) first.orElseThrow(),
+                            exchange.request().headers()));
+        } else {
+            exchange.answer(json(first.orElseThrow()));
+        }
+    }
+
+    private static Optional<Message> next(LocalCall call, Exchange exchange)
+            throws IOException, Problem {
+        Optional<Message> answer = call.next(LOOK_MILLIS);
+        if (answer.isEmpty() && !exchange.connection().isOpen()) {
+            throw new IOException("it was closed");
+        }
+        return answer;
+    }
+
+    private static void stream(Optional<Message> first, LocalCall call, Exchange exchange)
+            throws IOException {
+        exchange.beginEvents();
+        try {
+            int silent = 0;
+            for (Optional<Message> answer = first; !call.isOver(); answer = next(call, exchange)) {
+                silent = answer.isPresent() ? 0 : silent + 1;
+                if (answer.isPresent()) {
+                    exchange.event("data: " + PRINTER.print(answer.get()));
+                } else if (silent % LOOKS_PER_HEARTBEAT == 0) {
+                    exchange.event(":");
+                }
+            }
+            exchange.event("event: end\ndata: {}");
+        } catch (Problem e) {
+            exchange.event("event: problem\ndata: " + e.json());
+        }
+        exchange.endEvents();
+    }
+
+    private static FullHttpResponse retained(ListRetainedResponse found, HttpHeaders headers)
+            throws Problem, IOException {
+        if (found.getMessagesCount() == 0) {
+            throw found.getMissingShardsCount() > 0
+                    ? new Problem(
+                            Status.Code.UNAVAILABLE,
+                            "no node leads the shards "
+                                    + found.getMissingShardsList()
+                                    + ", which may have it; try again")
+                    : new Problem(
+                            Status.Code.NOT_FOUND,
+                            "nothing is retained under that topic; GET /api/v1/retained lists what is");
+        }
+        var message = found.getMessages(0);
+        if (!Responses.BYTES.equals(headers.get(HttpHeaderNames.ACCEPT))) {
+            return json(message);
+        }
+        if (message.getPayload().size() < message.getPayloadBytes()) {
+            throw new Problem(
+                    Status.Code.FAILED_PRECONDITION,
+                    "the admin API shows "
+                            + message.getPayload().size()
+                            + " of the payload's "
+                            + message.getPayloadBytes()
+                            + " bytes; subscribe by MQTT for all");
+        }
+        return Responses.of(
+                HttpResponseStatus.OK, Responses.BYTES, message.getPayload().toByteArray());
+    }
+
+    private static FullHttpResponse json(Message answer) throws IOException {
+        return Responses.of(
+                HttpResponseStatus.OK,
+                Responses.JSON,
+                (PRINTER.print(answer) + "\n").getBytes(UTF_8));
+    }
+}

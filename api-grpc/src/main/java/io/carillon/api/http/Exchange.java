@@ -1,0 +1,121 @@
+package io.carillon.api.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.carillon.api.http.HttpConnection.Chunk;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+
+/** One request and its answer. Blocks; on the thread of its connection. */
+final class Exchange {
+    private static final long BODY_SECONDS = 30;
+
+    /** For a body that nobody wants: its sender reads the answer only once it is rid of it. */
+    private static final long DISCARD_SECONDS = 2;
+
+    private final HttpConnection connection;
+    private final HttpRequest request;
+    private boolean bodyRead;
+    private boolean keepAlive;
+
+    Exchange(HttpConnection connection, HttpRequest request) {
+        this.connection = connection;
+        this.request = request;
+        this.keepAlive = HttpUtil.isKeepAlive(request);
+    }
+
+    HttpConnection connection() {
+        return connection;
+    }
+
+    HttpRequest request() {
+        return request;
+    }
+
+    /** The most that the body can have, if it keeps to the limit. */
+    int bodyBytes(int max) throws Problem {
+        long length =
+                HttpUtil.isTransferEncodingChunked(request)
+                        ? max
+                        : HttpUtil.getContentLength(request, 0L);
+        if (length > max) {
+            throw Problem.tooLarge(max);
+        }
+        return (int) length;
+    }
+
+    byte[] body(int max) throws IOException, Problem {
+        if (HttpUtil.is100ContinueExpected(request)) {
+            connection.send(
+                    new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+        }
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        long deadline = HttpConnection.deadlineIn(BODY_SECONDS);
+        while (!bodyRead) {
+            if (!(connection.next(deadline) instanceof Chunk(byte[] bytes, boolean last))) {
+                keepAlive = false;
+                bodyRead = true;
+                throw Problem.malformed("its chunks are broken");
+            }
+            bodyRead = last;
+            if (body.size() + bytes.length > max) {
+                throw Problem.tooLarge(max);
+            }
+            body.writeBytes(bytes);
+        }
+        return body.toByteArray();
+    }
+
+    void answer(FullHttpResponse response) throws IOException {
+        // Whether such a body still comes is up to its sender.
+        keepAlive &= bodyRead || !HttpUtil.is100ContinueExpected(request);
+        HttpUtil.setKeepAlive(response.headers(), request.protocolVersion(), keepAlive);
+        connection.send(response);
+    }
+
+    /** Begins server-sent events, which last as long as the connection. */
+    void beginEvents() throws IOException {
+        keepAlive = false;
+        HttpResponse response = Responses.events();
+        HttpUtil.setKeepAlive(response, false);
+        HttpUtil.setTransferEncodingChunked(
+                response, request.protocolVersion().equals(HttpVersion.HTTP_1_1));
+        connection.send(response);
+    }
+
+    /**
+     * Sends a server-sent event.
+     *
+     * @param lines without the empty one that ends it
+     */
+    void event(String lines) throws IOException {
+        connection.send(new DefaultHttpContent(Unpooled.copiedBuffer(lines + "\n\n", UTF_8)));
+    }
+
+    void endEvents() throws IOException {
+        connection.send(LastHttpContent.EMPTY_LAST_CONTENT);
+    }
+
+    /** After the answer: true if another request may follow. */
+    boolean finish() throws IOException {
+        long deadline = HttpConnection.deadlineIn(DISCARD_SECONDS);
+        while (!bodyRead) {
+            if (System.nanoTime() - deadline > 0
+                    || !(connection.next(deadline) instanceof Chunk chunk)) {
+                return false;
+            }
+            bodyRead = chunk.last();
+        }
+        return keepAlive;
+    }
+}

@@ -1,0 +1,159 @@
+package io.carillon.api.http;
+
+import io.carillon.api.access.ForwardingHeaders;
+import io.carillon.api.access.Login;
+import io.grpc.Attributes;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+
+/**
+ * Serves requests. Any thread; blocks.
+ *
+ * <pre>
+ *   rate ─▶ a file? ─▶ origin ─▶ route ─▶ log-in ─▶ body ─▶ role ─▶ the service ─▶ JSON or events
+ * </pre>
+ */
+final class HttpApi {
+    /** The protobuf package whose services are served. */
+    static final String PACKAGE = "carillon.admin.v1.";
+
+    /** Room for all bodies that are read at once, or for one if that may be larger. */
+    private static final int BODIES_BYTES = 16 << 20;
+
+    private final int bodyBytesMax;
+    private final Semaphore bodies;
+    private final RequestRate rate;
+    private final Map<String, ServerMethodDefinition<?, ?>> calls = new HashMap<>();
+    private final List<Route> routes;
+
+    HttpApi(HttpSettings settings, List<ServerServiceDefinition> services) {
+        this.bodyBytesMax = settings.bodyBytesMax();
+        this.bodies = new Semaphore(Math.max(BODIES_BYTES, bodyBytesMax));
+        this.rate = new RequestRate(settings.requestRate());
+        for (ServerServiceDefinition service : services) {
+            for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
+                String name = method.getMethodDescriptor().getFullMethodName();
+                if (name.startsWith(PACKAGE)) {
+                    calls.put(name.substring(PACKAGE.length()), method);
+                }
+            }
+        }
+        this.routes = Route.all(calls.keySet());
+    }
+
+    void serve(Exchange exchange) throws IOException {
+        HttpRequest request = exchange.request();
+        try {
+            rate.count(exchange.connection().remote().getAddress(), System.nanoTime());
+            Url url = Url.of(request.uri());
+            Optional<Route> route = route(request.method(), url.path());
+            if (route.isEmpty()) {
+                exchange.answer(file(request, url.path()));
+                return;
+            }
+            Origins.check(request.headers());
+            call(route.get(), url, exchange);
+        } catch (Problem e) {
+            exchange.answer(e.response());
+        }
+    }
+
+    private Optional<Route> route(HttpMethod verb, String path) throws Problem {
+        List<Route> found = routes.stream().filter(each -> each.matches(path)).toList();
+        Optional<Route> route = found.stream().filter(each -> each.verb().equals(verb)).findAny();
+        if (route.isEmpty() && !found.isEmpty()) {
+            String verbs =
+                    found.stream()
+                            .map(each -> each.verb().name())
+                            .collect(Collectors.joining(", "));
+            throw new Problem(
+                            HttpResponseStatus.METHOD_NOT_ALLOWED,
+                            Status.Code.UNIMPLEMENTED,
+                            "this route takes " + verbs + ", not " + verb)
+                    .withHeader("allow", verbs);
+        }
+        return route;
+    }
+
+    private static FullHttpResponse file(HttpRequest request, String path)
+            throws IOException, Problem {
+        boolean reads =
+                request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
+        Optional<FullHttpResponse> file =
+                reads ? ConsoleFiles.find(path, request.headers()) : Optional.empty();
+        return file.orElseThrow(
+                () ->
+                        new Problem(
+                                Status.Code.NOT_FOUND,
+                                "there is nothing at "
+                                        + request.method()
+                                        + " "
+                                        + path
+                                        + "; /api/v1/openapi.json lists all routes"));
+    }
+
+    private void call(Route route, Url url, Exchange exchange) throws IOException, Problem {
+        ServerMethodDefinition<?, ?> method = Objects.requireNonNull(calls.get(route.call()));
+        HttpHeaders headers = exchange.request().headers();
+        try (LocalCall call = LocalCall.begin(method, credentials(headers), attributes(exchange))) {
+            int bytes = exchange.bodyBytes(bodyBytesMax);
+            if (!bodies.tryAcquire(bytes)) {
+                throw new Problem(
+                        Status.Code.UNAVAILABLE,
+                        "too many large requests are under way at this node; try again");
+            }
+            try {
+                call.ask(
+                        Requests.read(
+                                route, url, headers, exchange.body(bytes), call.newRequest()));
+            } finally {
+                bodies.release(bytes);
+            }
+            Answers.write(route, call, exchange);
+        }
+    }
+
+    /** The headers that {@link Login} looks at. */
+    private static Metadata credentials(HttpHeaders headers) {
+        Metadata metadata = new Metadata();
+        String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
+        if (authorization != null) {
+            metadata.put(Login.AUTHORIZATION, authorization);
+        }
+        if (ForwardingHeaders.find(headers.names()) != null) {
+            metadata.put(
+                    Metadata.Key.of("forwarded", Metadata.ASCII_STRING_MARSHALLER), "for=unknown");
+        }
+        return metadata;
+    }
+
+    private static Attributes attributes(Exchange exchange) {
+        HttpConnection connection = exchange.connection();
+        Attributes.Builder attributes =
+                Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.remote());
+        connection
+                .tls()
+                .ifPresent(session -> attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session));
+        if (Origins.namesThisHost(exchange.request().headers())) {
+            attributes.set(Login.PEER_USER, connection::peerUser);
+        }
+        return attributes.build();
+    }
+}

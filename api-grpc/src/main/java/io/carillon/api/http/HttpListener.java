@@ -1,0 +1,115 @@
+package io.carillon.api.http;
+
+import io.carillon.api.access.Login;
+import io.grpc.ServerServiceDefinition;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The socket of the JSON API and the console. Any thread. */
+public final class HttpListener implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.server");
+
+    /** Room for the longest topic of the defaults, with each byte percent-encoded. */
+    private static final int HEAD_BYTES_MAX = 16 << 10;
+
+    private final Channel socket;
+    private final boolean secure;
+
+    private HttpListener(Channel socket, boolean secure) {
+        this.socket = socket;
+        this.secure = secure;
+    }
+
+    /**
+     * Binds the address and serves. Its connections end with the loop.
+     *
+     * @param socket a new one, with whatever is to see each connection
+     * @param services with their checks of who calls
+     * @throws IOException if the address can't be bound
+     */
+    public static HttpListener start(
+            HttpSettings settings,
+            NioServerSocketChannel socket,
+            EventLoopGroup loop,
+            Optional<SslContext> tls,
+            List<ServerServiceDefinition> services)
+            throws IOException {
+        HttpApi api = new HttpApi(settings, services);
+        ChannelFuture bound =
+                new ServerBootstrap()
+                        .group(loop)
+                        .channelFactory((ChannelFactory<NioServerSocketChannel>) () -> socket)
+                        .childOption(ChannelOption.AUTO_READ, false)
+                        .childOption(
+                                ChannelOption.RECVBUF_ALLOCATOR,
+                                new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1))
+                        .childHandler(
+                                new ChannelInitializer<>() {
+                                    @Override
+                                    protected void initChannel(Channel connection) {
+                                        tls.ifPresent(
+                                                context ->
+                                                        connection
+                                                                .pipeline()
+                                                                .addLast(
+                                                                        context.newHandler(
+                                                                                connection
+                                                                                        .alloc())));
+                                        HttpDecoderConfig limits =
+                                                new HttpDecoderConfig()
+                                                        .setMaxInitialLineLength(HEAD_BYTES_MAX)
+                                                        .setMaxHeaderSize(HEAD_BYTES_MAX);
+                                        connection
+                                                .pipeline()
+                                                .addLast(
+                                                        new HttpServerCodec(limits),
+                                                        new HttpConnection(connection, api::serve));
+                                    }
+                                })
+                        .register()
+                        .awaitUninterruptibly();
+        if (bound.isSuccess()) {
+            bound = socket.bind(settings.bind()).awaitUninterruptibly();
+        }
+        if (!bound.isSuccess() && settings.orFreePort()) {
+            LOG.info(
+                    "{} is taken, so the console gets a free port; admin.http.bind chooses one",
+                    Login.text(settings.bind()));
+            bound =
+                    socket.bind(new InetSocketAddress(settings.bind().getAddress(), 0))
+                            .awaitUninterruptibly();
+        }
+        if (!bound.isSuccess()) {
+            throw new IOException(bound.cause().getMessage(), bound.cause());
+        }
+        return new HttpListener(socket, tls.isPresent());
+    }
+
+    /** Where a browser finds the console. */
+    public String url() {
+        InetSocketAddress address = (InetSocketAddress) socket.localAddress();
+        return (secure ? "https://" : "http://") + NetUtil.toSocketAddressString(address);
+    }
+
+    @Override
+    public void close() {
+        socket.close().awaitUninterruptibly();
+    }
+}

@@ -1,0 +1,165 @@
+package io.carillon.api.http;
+
+import com.google.protobuf.Message;
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import java.io.InterruptedIOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call of a gRPC service without a gRPC connection, so that both ways in share services, log-ins,
+ * roles and the audit log. The service answers on any thread; all else is for the caller's.
+ */
+final class LocalCall extends ServerCall<Message, Message> implements AutoCloseable {
+    /** With that much unread, the service waits or drops as it does for a slow caller of gRPC. */
+    private static final int UNREAD_BYTES_MAX = 256 << 10;
+
+    /** What an answer takes beside its fields. */
+    private static final int ANSWER_BYTES = 256;
+
+    private record End(Status status, Metadata trailers) {}
+
+    private final MethodDescriptor<Message, Message> method;
+    private final Attributes connection;
+    private final BlockingQueue<Object> answers = new LinkedBlockingQueue<>();
+    private final AtomicInteger unreadBytes = new AtomicInteger();
+    private Listener<Message> service = new Listener<>() {};
+    private volatile @Nullable End end;
+    private volatile boolean cancelled;
+    private boolean over;
+
+    private LocalCall(MethodDescriptor<Message, Message> method, Attributes connection) {
+        this.method = method;
+        this.connection = connection;
+    }
+
+    /**
+     * Begins a call.
+     *
+     * @throws Problem if nobody knows the caller
+     */
+    static LocalCall begin(
+            ServerMethodDefinition<?, ?> definition, Metadata headers, Attributes connection)
+            throws Problem {
+        @SuppressWarnings("unchecked") // all requests and answers of the admin API are of protobuf
+        ServerMethodDefinition<Message, Message> method =
+                (ServerMethodDefinition<Message, Message>) definition;
+        LocalCall call = new LocalCall(method.getMethodDescriptor(), connection);
+        call.service = method.getServerCallHandler().startCall(call, headers);
+        call.checkEnd();
+        return call;
+    }
+
+    Message.Builder newRequest() {
+        PrototypeMarshaller<Message> requests =
+                (PrototypeMarshaller<Message>) method.getRequestMarshaller();
+        return Objects.requireNonNull(requests.getMessagePrototype()).newBuilderForType();
+    }
+
+    boolean isStream() {
+        return !method.getType().serverSendsOneMessage();
+    }
+
+    /** Returns once a call with one answer has it. */
+    void ask(Message request) {
+        service.onMessage(request);
+        service.onHalfClose();
+    }
+
+    /** The next answer; empty if none comes in that time, or if it {@link #isOver}. */
+    Optional<Message> next(long millis) throws Problem, InterruptedIOException {
+        Object next;
+        try {
+            next = answers.poll(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+        if (next instanceof Message answer) {
+            unreadBytes.addAndGet(-weight(answer));
+            service.onReady();
+            return Optional.of(answer);
+        }
+        if (next instanceof End) {
+            over = true;
+            checkEnd();
+        }
+        return Optional.empty();
+    }
+
+    boolean isOver() {
+        return over;
+    }
+
+    private void checkEnd() throws Problem {
+        End known = end;
+        if (known != null && !known.status().isOk()) {
+            throw Problem.of(known.status(), known.trailers());
+        }
+    }
+
+    private static int weight(Message answer) {
+        return ANSWER_BYTES + answer.getSerializedSize();
+    }
+
+    /** Ends what the service still does. */
+    @Override
+    public void close() {
+        if (end == null) {
+            cancelled = true;
+            service.onCancel();
+        } else {
+            service.onComplete();
+        }
+    }
+
+    @Override
+    public void sendMessage(Message answer) {
+        unreadBytes.addAndGet(weight(answer));
+        answers.add(answer);
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        End last = new End(status, trailers);
+        end = last;
+        answers.add(last);
+    }
+
+    @Override
+    public boolean isReady() {
+        return !cancelled && unreadBytes.get() < UNREAD_BYTES_MAX;
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return cancelled;
+    }
+
+    @Override
+    public MethodDescriptor<Message, Message> getMethodDescriptor() {
+        return method;
+    }
+
+    @Override
+    public Attributes getAttributes() {
+        return connection;
+    }
+
+    @Override
+    public void request(int requests) {} // the one request comes unasked
+
+    @Override
+    public void sendHeaders(Metadata headers) {} // the services have none
+}

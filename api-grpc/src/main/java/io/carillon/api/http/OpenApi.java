@@ -1,0 +1,249 @@
+package io.carillon.api.http;
+
+import static io.carillon.api.http.Schemas.object;
+
+import com.google.gson.GsonBuilder;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import io.carillon.api.http.Route.Form;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Writes the OpenAPI document of all routes. Run by the build, which has the comments of the
+ * protobuf files.
+ */
+public final class OpenApi {
+    private final Schemas schemas;
+
+    private OpenApi(Schemas schemas) {
+        this.schemas = schemas;
+    }
+
+    /**
+     * Writes it.
+     *
+     * @param words protoc's descriptors with their source, the release's version, and the file to
+     *     write
+     */
+    public static void main(String[] words) throws IOException, DescriptorValidationException {
+        Schemas schemas =
+                new Schemas(FileDescriptorSet.parseFrom(Files.readAllBytes(Path.of(words[0]))));
+        Path file = Path.of(words[2]);
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(
+                file,
+                new GsonBuilder()
+                        .setPrettyPrinting()
+                        .disableHtmlEscaping()
+                        .create()
+                        .toJson(new OpenApi(schemas).document(words[1])));
+    }
+
+    private Map<String, Object> document(String version) {
+        Map<String, Map<String, Object>> paths = new LinkedHashMap<>();
+        for (Route route : Route.all(schemas.calls().keySet())) {
+            paths.computeIfAbsent(Route.PREFIX + route.path(), _ -> new LinkedHashMap<>())
+                    .put(route.verb().name().toLowerCase(Locale.ROOT), operation(route));
+        }
+        Map<String, Object> named = new TreeMap<>(schemas.named());
+        named.put("Problem", problem());
+        return object(
+                "openapi", "3.1.0",
+                "info",
+                        object(
+                                "title",
+                                "Carillon",
+                                "version",
+                                version,
+                                "description",
+                                "The admin API of an MQTT broker. Each node answers for its whole cluster."),
+                "servers", List.of(object("url", "/")),
+                "security", List.of(object("token", List.of()), object("password", List.of())),
+                "paths", paths,
+                "components",
+                        object(
+                                "securitySchemes",
+                                object(
+                                        "token",
+                                        object("type", "http", "scheme", "bearer"),
+                                        "password",
+                                        object("type", "http", "scheme", "basic")),
+                                "schemas",
+                                named));
+    }
+
+    private Map<String, Object> operation(Route route) {
+        MethodDescriptor call =
+                Objects.requireNonNull(schemas.calls().get(route.call()), route.call());
+        String plainName =
+                route.verb().name().toLowerCase(Locale.ROOT)
+                        + "_"
+                        + route.path().replaceAll("\\W+", "_").replaceFirst("_$", "");
+        Map<String, Object> operation =
+                object(
+                        "operationId",
+                                route.form() == Form.BODY
+                                        ? route.call().replace('/', '_')
+                                        : plainName,
+                        "tags",
+                                List.of(
+                                        route.form() == Form.BODY
+                                                ? call.getService().getName()
+                                                : "Plain routes"),
+                        "description", description(route, call),
+                        "parameters", parameters(route, call.getInputType()),
+                        "responses",
+                                object(
+                                        "200",
+                                        answer(route, call),
+                                        "default",
+                                        response(
+                                                "Why it failed.",
+                                                object(
+                                                        Problem.TYPE,
+                                                        media(Schemas.reference("Problem"))))));
+        if (route.form() == Form.BODY) {
+            operation.put(
+                    "requestBody",
+                    object(
+                            "content",
+                            object(Responses.JSON, media(schemas.of(call.getInputType())))));
+        } else if (route.form() == Form.PUBLISH) {
+            operation.put(
+                    "requestBody",
+                    object("description", "The payload.", "content", object("*/*", object())));
+        }
+        return operation;
+    }
+
+    private String description(Route route, MethodDescriptor call) {
+        return switch (route.form()) {
+            case BODY, QUERY -> schemas.comment(call);
+            case PUBLISH ->
+                    "Publishes the body. At QoS 1, the default, and QoS 2 the status 200 means stored, as PUBACK does. Role: admin.";
+            case GET_RETAINED ->
+                    "The retained message of a topic, or with Accept: application/octet-stream its payload. Role: admin.";
+            case DELETE_RETAINED ->
+                    "Deletes the retained message of a topic, by publishing an empty one. Role: admin.";
+        };
+    }
+
+    private List<Object> parameters(Route route, Descriptor request) {
+        List<Object> all = new ArrayList<>();
+        route.field()
+                .ifPresent(
+                        name ->
+                                all.add(
+                                        object(
+                                                "name",
+                                                name,
+                                                "in",
+                                                "path",
+                                                "required",
+                                                true,
+                                                "description",
+                                                "Percent-encoded; slashes may stay.",
+                                                "schema",
+                                                object("type", "string"))));
+        for (FieldDescriptor field : request.getFields()) {
+            String name = field.getJsonName();
+            if (route.form() == Form.QUERY && !route.field().equals(Optional.of(name))) {
+                all.add(object("name", name, "in", "query", "schema", schemas.of(field)));
+            } else if (route.form() == Form.PUBLISH
+                    && PublishParameters.HEADERS.containsKey(name)) {
+                all.add(publishParameter(name, schemas.of(field)));
+            }
+        }
+        if (route.form() == Form.PUBLISH) {
+            all.add(
+                    publishParameter(
+                            PublishParameters.PROPERTY,
+                            object(
+                                    "description",
+                                    "User properties, each NAME=VALUE.",
+                                    "type",
+                                    "array",
+                                    "items",
+                                    object("type", "string"))));
+        }
+        return all;
+    }
+
+    private static Object publishParameter(String name, Object schema) {
+        return object(
+                "name",
+                name,
+                "in",
+                "query",
+                "description",
+                "Or the header " + PublishParameters.HEADERS.get(name) + ".",
+                "schema",
+                schema);
+    }
+
+    private Object answer(Route route, MethodDescriptor call) {
+        if (route.form() == Form.GET_RETAINED) {
+            Descriptor message = call.getOutputType().findFieldByName("messages").getMessageType();
+            return response(
+                    "The message.",
+                    object(Responses.JSON, media(schemas.of(message)), Responses.BYTES, object()));
+        }
+        Object answer = media(schemas.of(call.getOutputType()));
+        return call.isServerStreaming()
+                ? response(
+                        "Server-sent events, each with an answer as its data. The last is named end, or problem with a Problem.",
+                        object(Responses.EVENTS, answer))
+                : response("The answer.", object(Responses.JSON, answer));
+    }
+
+    private static Object response(String description, Object content) {
+        return object("description", description, "content", content);
+    }
+
+    private static Object media(Object schema) {
+        return object("schema", schema);
+    }
+
+    private static Object problem() {
+        return object(
+                "type",
+                "object",
+                "required",
+                List.of("title", "status", "detail", "code"),
+                "properties",
+                object(
+                        "title", object("type", "string"),
+                        "status", object("type", "integer"),
+                        "detail",
+                                object(
+                                        "type",
+                                        "string",
+                                        "description",
+                                        "The cause and the next step."),
+                        "code",
+                                object(
+                                        "type",
+                                        "string",
+                                        "description",
+                                        "The status of gRPC, such as NOT_FOUND."),
+                        "facts",
+                                object(
+                                        "type",
+                                        "object",
+                                        "additionalProperties",
+                                        object("type", "string"))));
+    }
+}

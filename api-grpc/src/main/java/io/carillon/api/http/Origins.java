@@ -1,0 +1,43 @@
+package io.carillon.api.http;
+
+import io.grpc.Status;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.regex.Pattern;
+
+/** Tells what a browser sends for the console from what it sends for other sites' pages. */
+final class Origins {
+    private static final Pattern LOOPBACK =
+            Pattern.compile(
+                    "(localhost|127(\\.\\d{1,3}){3}|\\[::1\\])(:\\d+)?", Pattern.CASE_INSENSITIVE);
+
+    private Origins() {}
+
+    /**
+     * Refuses a page of another origin. Programs send neither of the headers. Source: Fetch
+     * Metadata Request Headers, W3C.
+     */
+    static void check(HttpHeaders headers) throws Problem {
+        String site = headers.get("sec-fetch-site");
+        String origin = headers.get(HttpHeaderNames.ORIGIN);
+        boolean own =
+                site != null
+                        ? site.equals("same-origin") || site.equals("none")
+                        : origin == null
+                                || origin.replaceFirst("^https?://", "")
+                                        .equalsIgnoreCase(headers.get(HttpHeaderNames.HOST));
+        if (!own) {
+            throw new Problem(
+                    Status.Code.PERMISSION_DENIED,
+                    "the request comes from a web page of another origin; call the API from that page's server");
+        }
+    }
+
+    /**
+     * False for a site that has its own name resolve to this host: that is the same origin to a
+     * browser.
+     */
+    static boolean namesThisHost(HttpHeaders headers) {
+        return LOOPBACK.matcher(headers.get(HttpHeaderNames.HOST, "")).matches();
+    }
+}

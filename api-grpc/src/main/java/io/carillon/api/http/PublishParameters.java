@@ -1,0 +1,77 @@
+package io.carillon.api.http;
+
+import io.carillon.api.v1.PublishRequest;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What query and headers say of a message whose payload is the body. The query wins. */
+final class PublishParameters {
+    /** May come several times, each as NAME=VALUE. */
+    static final String PROPERTY = "property";
+
+    /** The header for each parameter of the query. */
+    static final Map<String, String> HEADERS =
+            new TreeMap<>(
+                    Map.of(
+                            "qos",
+                            "Mqtt-Qos",
+                            "retain",
+                            "Mqtt-Retain",
+                            "expiry",
+                            "Mqtt-Expiry",
+                            "contentType",
+                            "Content-Type",
+                            "responseTopic",
+                            "Mqtt-Response-Topic",
+                            "correlationData",
+                            "Mqtt-Correlation-Data",
+                            PROPERTY,
+                            "Mqtt-Property"));
+
+    /** What curl says of any body. */
+    private static final String NO_TYPE = "application/x-www-form-urlencoded";
+
+    private PublishParameters() {}
+
+    static PublishRequest.Builder read(Url url, HttpHeaders headers) throws Problem {
+        PublishRequest.Builder request = PublishRequest.newBuilder().setQos(1);
+        for (Map.Entry<String, String> each : HEADERS.entrySet()) {
+            for (String value : headers.getAll(each.getValue())) {
+                if (!value.equals(NO_TYPE)) {
+                    set(
+                            request,
+                            each.getKey(),
+                            Url.utf8(
+                                    value.getBytes(StandardCharsets.ISO_8859_1),
+                                    "the header " + each.getValue()));
+                }
+            }
+        }
+        for (Map.Entry<String, String> each : url.query()) {
+            set(request, each.getKey(), each.getValue());
+        }
+        return request;
+    }
+
+    private static void set(PublishRequest.Builder request, String name, String value)
+            throws Problem {
+        if (!HEADERS.containsKey(name)) {
+            throw Problem.invalid(
+                    "there is no parameter '"
+                            + name
+                            + "'; there are "
+                            + String.join(", ", HEADERS.keySet()));
+        }
+        if (!name.equals(PROPERTY)) {
+            Requests.set(request, name, value);
+            return;
+        }
+        String[] sides = value.split("=", 2);
+        if (sides.length < 2) {
+            throw Problem.invalid("the property '" + value + "' has no value; write NAME=VALUE");
+        }
+        request.addUserPropertiesBuilder().setName(sides[0]).setValue(sides[1]);
+    }
+}

@@ -1,0 +1,72 @@
+package io.carillon.api.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The path and query of a request. Netty's decoder would replace what is no UTF-8, and so publish
+ * to another topic than was meant.
+ *
+ * @param path as it was sent
+ * @param query names and values in their order, decoded
+ */
+record Url(String path, List<Map.Entry<String, String>> query) {
+
+    static Url of(String sent) throws Problem {
+        String[] parts = sent.split("\\?", 2);
+        List<Map.Entry<String, String>> query = new ArrayList<>();
+        for (String pair :
+                parts.length > 1 ? parts[1].replace('+', ' ').split("&") : new String[0]) {
+            String[] sides = pair.split("=", 2);
+            if (!pair.isEmpty()) {
+                query.add(Map.entry(decode(sides[0]), sides.length > 1 ? decode(sides[1]) : ""));
+            }
+        }
+        return new Url(parts[0], query);
+    }
+
+    /**
+     * Undoes percent-encoding.
+     *
+     * @param sent a character for each byte
+     */
+    static String decode(String sent) throws Problem {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        int at = 0;
+        while (at < sent.length()) {
+            if (sent.charAt(at) != '%') {
+                bytes.write(sent.charAt(at));
+                at++;
+            } else if (at + 2 < sent.length()
+                    && HexFormat.isHexDigit(sent.charAt(at + 1))
+                    && HexFormat.isHexDigit(sent.charAt(at + 2))) {
+                bytes.write(HexFormat.fromHexDigits(sent, at + 1, at + 3));
+                at += 3;
+            } else {
+                throw Problem.invalid(
+                        "'" + sent + "' has a % without two hexadecimal digits; write a % as %25");
+            }
+        }
+        return utf8(bytes.toByteArray(), "'" + sent + "'");
+    }
+
+    /**
+     * Text of bytes.
+     *
+     * @param what they are, for the error
+     */
+    static String utf8(byte[] bytes, String what) throws Problem {
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException _) {
+            throw Problem.invalid(what + " is not UTF-8; send it in that encoding");
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.carillon.api.server;
+
+import io.carillon.api.BrokerControl;
+import io.carillon.api.access.Login;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The services of the admin API, each behind the check of who calls. */
+record Services(BrokerControl control, Login login, AdminCounts counts) {
+
+    /**
+     * All of them, for the callers at a listening socket.
+     *
+     * @param entrance is put at the socket, and told who has logged in
+     */
+    List<ServerServiceDefinition> behind(Channel socket, ChannelHandler entrance) {
+        socket.pipeline().addLast(entrance);
+        AuthInterceptor check =
+                new AuthInterceptor(login, counts, socket.pipeline()::fireUserEventTriggered);
+        NodeFanOut nodes = new NodeFanOut(control);
+        return Stream.of(
+                        new ClusterApi(nodes),
+                        new MaintenanceApi(nodes),
+                        new ClientApi(nodes),
+                        new MessageApi(nodes, control),
+                        new DiagnosisApi(nodes),
+                        new UserApi(nodes),
+                        new AclApi(nodes),
+                        new BanApi(nodes),
+                        new BridgeApi(nodes),
+                        new SinkApi(nodes),
+                        new HealthApi(nodes),
+                        ProtoReflectionServiceV1.newInstance())
+                .map(service -> ServerInterceptors.intercept(service, check))
+                .toList();
+    }
+}

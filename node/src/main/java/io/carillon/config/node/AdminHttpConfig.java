@@ -1,0 +1,51 @@
+package io.carillon.config.node;
+
+import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+import java.util.Optional;
+
+/**
+ * The admin API as JSON over HTTP, and the console.
+ *
+ * @param chosen false for the default address. That must not keep a node from starting, since
+ *     several on one host may be configured without it
+ */
+public record AdminHttpConfig(BindAddress bind, boolean chosen, int requestRate) {
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<Boolean> ENABLED =
+            KEYS.of(
+                    "admin.http.enabled",
+                    Types.BOOLEAN,
+                    "true",
+                    "Serve the console, and the admin API as JSON");
+
+    static final Key<BindAddress> BIND =
+            KEYS.of(
+                    "admin.http.bind",
+                    Types.BIND,
+                    "127.0.0.1:8480",
+                    "HOST:PORT of both; if it is not set and the default port is taken, a free one");
+
+    static final Key<Integer> REQUEST_RATE =
+            KEYS.of(
+                    "admin.http.requestRate",
+                    Types.integer(1, 1_000_000),
+                    "2000",
+                    "Most requests a second from one address");
+
+    /** Empty if it is switched off. */
+    static Optional<AdminHttpConfig> from(Values values, BindAddress grpc) {
+        boolean chosen = values.isGiven(BIND.path());
+        BindAddress bind = values.get(BIND);
+        if (!chosen && grpc.isLoopback()) { // nodes that keep apart on one host do so here, too
+            bind = new BindAddress(grpc.host(), grpc.port() == 0 ? 0 : bind.port());
+        }
+        return values.get(ENABLED)
+                ? Optional.of(new AdminHttpConfig(bind, chosen, values.get(REQUEST_RATE)))
+                : Optional.empty();
+    }
+}

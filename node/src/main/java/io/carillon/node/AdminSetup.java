@@ -1,0 +1,101 @@
+package io.carillon.node;
+
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.access.AdminUsers;
+import io.carillon.api.access.Role;
+import io.carillon.api.http.HttpSettings;
+import io.carillon.api.server.AdminSettings;
+import io.carillon.api.v1.ClientLimits;
+import io.carillon.auth.AuthResult;
+import io.carillon.auth.CredentialCheck;
+import io.carillon.auth.Login;
+import io.carillon.config.CarillonConfig;
+import io.carillon.config.node.AdminConfig;
+import io.carillon.config.node.AdminHttpConfig;
+import io.carillon.config.node.AdminTlsConfig;
+import io.carillon.config.node.MqttKeys;
+import io.carillon.mqtt.packet.ReasonCode;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** The configuration in the terms of the admin API. */
+final class AdminSetup {
+    /** Beside a payload in Base64: the other fields of a request. */
+    private static final int FIELDS_BYTES = 128 << 10;
+
+    private AdminSetup() {}
+
+    static AdminSettings grpc(CarillonConfig config, Optional<PasswordLogins> passwords) {
+        AdminConfig admin = config.admin();
+        return new AdminSettings(
+                admin.bind().toSocketAddress(),
+                config.dataDir(),
+                admin.tokens(),
+                admin.tls()
+                        .map(
+                                tls ->
+                                        new AdminSettings.Tls(
+                                                tls.certificate(),
+                                                tls.privateKey(),
+                                                tls.privateKeyPassword(),
+                                                tls.clientCa())),
+                roles(admin.tls().map(AdminTlsConfig::clients).orElse(Map.of())),
+                passwords
+                        .filter(_ -> !admin.users().isEmpty())
+                        .map(logins -> users(admin, logins.check(false)))
+                        .orElse(AdminUsers.NONE));
+    }
+
+    static HttpSettings http(CarillonConfig config, AdminHttpConfig http) {
+        int bodyBytesMax = config.get(MqttKeys.MAX_PACKET_SIZE) / 3 * 4 + FIELDS_BYTES;
+        return new HttpSettings(
+                http.bind().toSocketAddress(), !http.chosen(), bodyBytesMax, http.requestRate());
+    }
+
+    static ClientLimits clientLimits(CarillonConfig config) {
+        return ClientLimits.newBuilder()
+                .setPacketBytes(config.get(MqttKeys.MAX_PACKET_SIZE))
+                .setSubscriptions(config.get(MqttKeys.MAX_SUBSCRIPTIONS_PER_CLIENT))
+                .setQueueMessages(config.get(MqttKeys.QUEUE_MAX_MESSAGES))
+                .setQueueBytes(config.get(MqttKeys.QUEUE_MAX_BYTES))
+                .build();
+    }
+
+    private static Map<String, Role> roles(Map<String, String> words) {
+        return words.entrySet().stream()
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey, each -> Role.of(each.getValue()).orElseThrow()));
+    }
+
+    /** Their passwords are checked as those of clients are, and guessing is held off alike. */
+    private static AdminUsers users(AdminConfig admin, CredentialCheck check) {
+        return new AdminUsers(
+                roles(admin.users()),
+                (user, password, from) -> {
+                    CompletableFuture<Optional<AuthResult.Final>> result =
+                            new CompletableFuture<>();
+                    check.check(
+                            new Login(
+                                    "",
+                                    user,
+                                    password,
+                                    null,
+                                    from,
+                                    admin.bind().toSocketAddress(),
+                                    "admin"),
+                            result::complete);
+                    AuthResult.Final outcome = result.join().orElseThrow();
+                    if (outcome instanceof AuthResult.Refused refusal
+                            && refusal.reason() != ReasonCode.BAD_USER_NAME_OR_PASSWORD) {
+                        throw new Refused(
+                                Code.RESOURCE_EXHAUSTED,
+                                "too many passwords were tried; wait a minute, or use a token");
+                    }
+                    return outcome instanceof AuthResult.Accepted;
+                });
+    }
+}

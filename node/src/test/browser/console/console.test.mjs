@@ -1,0 +1,340 @@
+// The console in Chromium, against three nodes. The tests share them, and the last one kills two.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { after, afterEach, before, test } from 'node:test';
+import axe from 'axe-core';
+import { connectSensor, crowdId, leaveSessions } from './crowd.mjs';
+import { checkDocument } from './openapi.mjs';
+import { Plant } from './plant.mjs';
+
+const CROWD = Number(process.env.CROWD ?? 1000);
+const MARKUP = `<img src=x onerror=alert(1)>"'><script>alert(2)<&script>javascript:alert(3)`;
+const TOPIC = `plant/${MARKUP}/a`;
+
+const plant = new Plant();
+let tabs = [];
+let publisher;
+
+async function open(page, options) {
+  tabs.push(await plant.open(page, options));
+  return tabs.at(-1);
+}
+
+const sees = (where, text) => where.getByText(text).first().waitFor();
+const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
+const part = (tab, title) => tab.locator('section', { has: tab.getByRole('heading', { name: title, exact: true }) });
+const pageOf = (id) => `client?${new URLSearchParams({ id })}`;
+
+async function assertAccessible(tab) {
+  await tab.evaluate(axe.source);
+  const { violations } = await tab.evaluate(() => axe.run());
+  const found = violations.map((each) => `${each.id}: ${each.nodes.map((node) => node.html).join(' ')}`);
+  assert.deepEqual(found, [], tab.url());
+}
+
+before(async () => {
+  await plant.start();
+  publisher = await plant.connect('v5', { node: 1 });
+  await plant.connect('v311', { protocolVersion: 4 });
+  await plant.connect('v31', { protocolVersion: 3, protocolId: 'MQIsdp', node: 2 });
+  await plant.connect('web', { webSocket: true });
+  await connectSensor(plant, 'sensor');
+  const away = await plant.connect(MARKUP, { durable: true });
+  await away.subscribeAsync('plant/#', { qos: 1 });
+  await away.endAsync();
+  const properties = { userProperties: { [MARKUP]: MARKUP }, contentType: 'text/html' };
+  await publisher.publishAsync(TOPIC, MARKUP, { qos: 1, retain: true, properties });
+  await publisher.publishAsync('plant/json', '{"n":12345678901234567890,"s":"a, b"}', { qos: 1 });
+  await publisher.publishAsync('plant/binary', Buffer.from([0, 0xff, 0xfe]), { qos: 1 });
+  await publisher.publishAsync('plant/turned', 'a\u202eb', { qos: 1 });
+});
+
+afterEach(async () => {
+  const used = tabs;
+  tabs = [];
+  for (const tab of used) {
+    const markup = await tab.locator('main :is(img, script, iframe, a:not([href^="#/"]))').count();
+    await tab.context().close();
+    assert.deepEqual(tab.faults, []);
+    assert.equal(markup, 0);
+  }
+});
+
+after(() => plant.close());
+
+test('a wrong log-in says so; a password lets in with its role, and is not stored', async () => {
+  await plant.call('UserService/AddUser', { name: 'ana', password: btoa('a long secret') });
+  const tab = await open('', { role: null });
+  await tab.getByLabel('User').fill('ana');
+  await tab.getByLabel('Password').fill('wrong');
+  await tab.keyboard.press('Enter');
+  await sees(tab.getByRole('alert'), 'user name or password is wrong');
+  await assertAccessible(tab);
+  await tab.getByLabel('Password').fill('a long secret');
+  await tab.keyboard.press('Enter');
+  await sees(tab, 'ana (operate)');
+  assert.equal(await tab.evaluate(() => sessionStorage.length + localStorage.length), 0);
+  await press(tab, 'Log out');
+  await tab.getByLabel('Token').waitFor();
+});
+
+test('the overview has nodes, shards and charts, also after a reload', async () => {
+  const tab = await open('');
+  await tab.reload();
+  await sees(tab, 'All is well');
+  await sees(tab, '3 of 3');
+  await sees(tab, '6 of 6');
+  await tab.getByRole('img', { name: /connections: now [1-9]/ }).waitFor();
+});
+
+test('clients of each kind are listed, and found by keyboard', async () => {
+  const tab = await open('clients');
+  for (const [id, protocol] of Object.entries({ v5: '5.0', v311: '3.1.1', v31: '3.1', web: '5.0', sensor: '' })) {
+    await sees(
+      tab.getByRole('row').filter({ has: tab.getByRole('link', { name: id, exact: true }) }),
+      protocol || 'connected',
+    );
+  }
+  await tab.getByRole('textbox', { name: 'Client id' }).fill('onerror');
+  await tab.keyboard.press('Enter');
+  await tab.getByRole('link', { name: 'v311' }).waitFor({ state: 'detached' });
+  await tab.getByRole('link', { name: MARKUP }).press('Enter');
+  await tab.getByRole('heading', { name: MARKUP }).waitFor();
+});
+
+test('a queue shows its payloads as text, JSON and hex', async () => {
+  const tab = await open(pageOf(MARKUP));
+  const payloads = part(tab, 'Queue').locator('pre');
+  await payloads.nth(3).waitFor();
+  assert.deepEqual(await payloads.allTextContents(), [
+    MARKUP,
+    '{"n":12345678901234567890,"s":"a, b"}',
+    '00 ff fe',
+    'a‹202e›b',
+  ]);
+  await press(tab, 'JSON');
+  await tab.getByRole('button', { name: 'JSON', pressed: true }).waitFor();
+  assert.equal(await payloads.nth(1).textContent(), '{\n  "n": 12345678901234567890,\n  "s": "a, b"\n}');
+  await press(tab, 'hex');
+  await sees(payloads, '61 e2 80 ae 62');
+  await sees(part(tab, 'Limits'), '4 of 100,000 messages');
+  await sees(part(tab, 'Subscriptions'), 'plant/#');
+  await tab.getByLabel('Does a message').fill('plant/x');
+  await press(tab, 'Explain');
+  await sees(tab, 'It arrives');
+});
+
+test('a client is disconnected and banned, and its page says why it went', async () => {
+  const closed = new Promise((resolve) => plant.connect('unwanted', { node: 2 }).then((it) => it.on('close', resolve)));
+  const tab = await open(pageOf('unwanted'));
+  await press(tab, 'Disconnect');
+  await assertAccessible(tab);
+  await press(tab.getByRole('dialog'), 'Disconnect');
+  await closed;
+  await sees(part(tab, 'Last disconnects'), 'an operator ended the connection');
+  await press(tab, 'Ban');
+  await tab.keyboard.press('Escape');
+  assert.deepEqual((await plant.call('BanService/ListBans')).bans, []);
+  await press(tab, 'Ban');
+  await press(tab.getByRole('dialog'), 'Ban');
+  await sees(tab, 'It is banned');
+  await assert.rejects(plant.connect('unwanted'), /Banned/);
+});
+
+test('retained messages are a tree; what is published is seen live, and deleted', async () => {
+  const tab = await open('topics');
+  await press(tab, 'Subscribe');
+  await sees(tab, 'Subscribed;');
+  const publish = part(tab, 'Publish');
+  await publish.getByLabel('Topic').fill('gate');
+  await publish.getByLabel('Payload').fill(`ü ${MARKUP}`);
+  await publish.getByLabel('Retain').selectOption('yes');
+  await press(publish, 'Publish');
+  await sees(part(tab, 'Subscribe'), `ü ${MARKUP}`);
+  await press(tab, 'Reload');
+  await tab.getByRole('button', { name: /^gate/ }).waitFor();
+  for (const level of [/^plant/, /^<img/, /^a /]) await tab.getByRole('button', { name: level }).click();
+  await sees(part(tab, 'Message'), 'text/html');
+  assert.equal(await part(tab, 'Message').locator('pre').textContent(), MARKUP);
+  await assertAccessible(tab);
+  await tab.getByRole('button', { name: /^gate/ }).click();
+  await sees(part(tab, 'Message'), 'ü');
+  await press(tab, 'Delete');
+  await press(tab.getByRole('dialog'), 'Delete');
+  await sees(tab, 'It is deleted');
+  assert.equal((await plant.fetch('/api/v1/retained/gate')).status, 404);
+});
+
+test('explain marks where a message stops, and follows the mend', async () => {
+  const client = await plant.connect('display', { node: 2 });
+  await client.subscribeAsync('hall/+');
+  const tab = await open('explain');
+  await tab.getByLabel('Client').fill('display');
+  await tab.getByLabel('Topic').fill('hall/1/heat');
+  await tab.keyboard.press('Enter');
+  await sees(tab, 'It does not arrive');
+  await sees(tab.getByRole('listitem').filter({ hasText: 'stops here' }), 'Subscription');
+  await client.subscribeAsync('hall/#');
+  await sees(tab, 'It arrives');
+});
+
+test('a trace is live, pauses, is filtered and downloaded', async () => {
+  const tab = await open('trace?client=v5');
+  await press(tab, 'Start');
+  await tab.getByRole('cell', { name: 'n2', exact: true }).waitFor();
+  await publisher.publishAsync('traced/one', MARKUP, { qos: 1 });
+  await sees(tab, MARKUP);
+  await press(tab, 'Pause');
+  const other = await open('trace?client=v5');
+  await press(other, 'Start');
+  await other.getByRole('cell', { name: 'n2', exact: true }).waitFor();
+  await publisher.publishAsync('traced/two', '2', { qos: 1 });
+  await sees(other, 'traced/two');
+  assert.equal(await tab.getByText('traced/two').count(), 0);
+  await press(tab, 'Resume');
+  await sees(tab, 'traced/two');
+  await assertAccessible(tab);
+  await tab.getByLabel('Show only').fill('traced/one');
+  const [download] = await Promise.all([tab.waitForEvent('download'), press(tab, 'Download')]);
+  const events = readFileSync(await download.path(), 'utf8')
+    .trim()
+    .split('\n')
+    .map(JSON.parse);
+  assert.deepEqual(
+    events.map((each) => atob(each.payload)),
+    [MARKUP],
+  );
+});
+
+test('a sink is tested, paused and resumed, and shows its error', async () => {
+  const tab = await open('sinks');
+  const sinks = part(tab, 'Sinks');
+  await sees(part(tab, 'Bridges').getByRole('row', { name: /cloud/ }), /^connected/);
+  await press(tab, 'Test');
+  await press(tab, 'Send');
+  await sees(tab, 'the target said');
+  assert.deepEqual(plant.target.bodies, ['{"test": true}']);
+  await press(tab, 'Pause');
+  await sees(sinks, 'paused');
+  plant.target.status = 503;
+  await publisher.publishAsync('alarms/fire', 'hall 1', { qos: 1 });
+  await sees(sinks, /^1 \(/);
+  await press(tab, 'Resume');
+  await sees(sinks, 'failing');
+  await sees(sinks, /answer.*503|503 /);
+  plant.target.status = 200;
+  await sees(sinks, 'passing');
+});
+
+test('who may only read sees no payload, and no button that would be refused', async () => {
+  const tab = await open('', { role: 'read' });
+  const pages = { [pageOf(MARKUP)]: 'plant/json', [pageOf('v5')]: 'listener tcp', topics: /^plant/, sinks: 'cloud' };
+  const harmless = /Dark|Log out|Explain|Reload|plant/;
+  for (const [page, text] of Object.entries(pages)) {
+    await tab.goto(`${plant.url}/#/${page}`);
+    await sees(tab, text);
+    const buttons = await tab.getByRole('button').allTextContents();
+    assert.deepEqual(
+      buttons.filter((each) => !harmless.test(each)),
+      [],
+    );
+    assert.equal(await tab.locator('pre, .notice.bad, a[href^="#/trace"]').count(), 0);
+  }
+});
+
+for (const [colorScheme, width] of [
+  ['light', 1920],
+  ['dark', 360],
+]) {
+  test(`each page is accessible and fits: ${colorScheme}, ${width} pixels`, async () => {
+    const tab = await open('', { colorScheme, viewport: { width, height: 900 } });
+    const pages = {
+      '': 'Shards in sync',
+      clients: 'v311',
+      [pageOf(MARKUP)]: 'plant/json',
+      topics: /^plant/,
+      'explain?client=v5&topic=a': 'stops here',
+      trace: 'Not listening',
+      sinks: 'cloud',
+    };
+    for (const [page, text] of Object.entries(pages)) {
+      await tab.goto(`${plant.url}/#/${page}`);
+      await sees(tab, text);
+      await assertAccessible(tab);
+      assert.equal(await tab.evaluate(() => document.documentElement.scrollWidth), width, page);
+    }
+    const background = () => tab.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
+    const former = await background();
+    await press(tab, 'Dark / light');
+    assert.notEqual(await background(), former);
+  });
+}
+
+test('the console is small', async () => {
+  const tab = await open('', { role: null });
+  await tab.getByLabel('Token').waitFor();
+  const sizes = await tab.evaluate(() => performance.getEntries().map((each) => each.encodedBodySize ?? 0));
+  const bytes = sizes.reduce((a, b) => a + b);
+  console.log(`the console has ${bytes} bytes, compressed`);
+  assert.ok(bytes > 10_000 && bytes < 300_000);
+});
+
+test('a page of another origin calls nothing', async () => {
+  const site = createServer((_, response) => response.end('another site')).listen(0, plant.host);
+  await once(site, 'listening');
+  const tab = await open('', { role: null, url: `http://${plant.host}:${site.address().port}` });
+  site.close().closeAllConnections();
+  const context = await tab.context().newCDPSession(tab);
+  await context.send('Network.enable');
+  const answered = new Promise((resolve) => context.on('Network.responseReceivedExtraInfo', resolve));
+  const url = `${plant.url}/api/v1/publish/forged`;
+  await tab.evaluate((to) => fetch(to, { method: 'POST', mode: 'no-cors', body: 'x' }).catch(() => {}), url);
+  assert.equal((await answered).statusCode, 403);
+  assert.deepEqual(tab.faults.splice(0), [`asks ${url}`]);
+});
+
+test('each route answers as the OpenAPI document says', async () => {
+  // These would change the cluster, or need what it lacks; their refusals are checked.
+  assert.deepEqual((await checkDocument(plant)).sort(), [
+    'AclService_ReloadAcl 404',
+    'ClusterService_DrainNode 404',
+    'ClusterService_MoveLeader 409',
+    'ClusterService_RemoveNode 404',
+    'ClusterService_RetireNode 404',
+    'MaintenanceService_Backup 400',
+    'SinkService_GetSinkSchema 404',
+  ]);
+});
+
+test(`${CROWD} clients are paged, searched and sorted`, async () => {
+  await leaveSessions(plant, CROWD);
+  const tab = await open('clients?id=meter-*');
+  await sees(tab, crowdId(49));
+  assert.equal(await tab.getByRole('row').count(), 51);
+  const begin = Date.now();
+  await press(tab, 'Next');
+  await sees(tab, crowdId(99));
+  console.log(`the next page of ${CROWD} clients came after ${Date.now() - begin} ms`);
+  await press(tab, 'Previous');
+  await sees(tab, crowdId(0));
+  await tab.getByRole('textbox', { name: 'Client id' }).fill(crowdId(CROWD - 1).slice(3));
+  await press(tab, 'Search');
+  await sees(tab, crowdId(CROWD - 1));
+  await tab.goto(`${plant.url}/#/clients?sort=queue`);
+  await sees(tab.getByRole('row').nth(1), MARKUP);
+});
+
+test('a node that is killed shows; so does the end of the one that serves the page', async () => {
+  const tab = await open('');
+  await sees(tab, '3 of 3');
+  plant.kill(plant.nodes[2]);
+  await sees(tab, 'What is wrong now');
+  await sees(tab, '2 of 3');
+  await sees(tab.getByRole('row', { name: /n3/ }), 'unreachable');
+  await assertAccessible(tab);
+  plant.kill(plant.nodes[0]);
+  await sees(tab.getByRole('alert'), 'this node does not answer');
+  await sees(await open('', { url: plant.nodes[1].url }), 'reaches no majority');
+});

@@ -1,0 +1,58 @@
+// Draws the README's pictures: the console of three nodes with some clients at work.
+import { setTimeout as pause } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { Plant } from './plant.mjs';
+
+const FOLDER = new URL('../../../../../api-grpc/screenshots/', import.meta.url);
+
+/** How long the charts get to fill; they have room for 900. */
+const SECONDS = Number(process.argv[2] ?? 180);
+
+const plant = new Plant();
+const topicOf = (i) => `plant/hall-${1 + (i % 3)}/press-${i}/temperature`;
+const reading = () => JSON.stringify({ celsius: Number((60 + 5 * Math.random()).toFixed(1)) });
+
+async function draw(name, page, text, { prepare, ...options } = {}) {
+  const tab = await plant.open(page, options);
+  await prepare?.(tab);
+  await tab.getByText(text).first().waitFor();
+  await tab.screenshot({ path: fileURLToPath(new URL(`${name}.png`, FOLDER)) });
+}
+
+try {
+  await plant.start();
+  await (await plant.connect('dashboard', { webSocket: true })).subscribeAsync('plant/#');
+  await (await plant.connect('historian', { node: 1, durable: true })).subscribeAsync('plant/hall-1/#', { qos: 1 });
+  await (await plant.connect('hall-display', { node: 2, durable: true })).subscribeAsync('plant/+/temperature', {
+    qos: 1,
+  });
+  const away = await plant.connect('service-tablet', { durable: true });
+  await away.subscribeAsync('plant/hall-2/press-1/#', { qos: 1 });
+  await away.endAsync();
+  const presses = [];
+  for (let second = 0; second < SECONDS; second++) {
+    if (presses.length < 60) presses.push(await plant.connect(`press-${presses.length}`, { node: second % 3 }));
+    for (const [i, press] of presses.entries()) {
+      if (Math.random() < 0.9) press.publish(topicOf(i), reading(), { qos: 1, retain: true });
+    }
+    await pause(1000);
+  }
+  await draw('overview', '', 'All is well');
+  await draw('explain', `explain?client=hall-display&topic=${topicOf(1)}&publisher=press-1`, 'stops here', {
+    viewport: { width: 1280, height: 1000 },
+  });
+  await draw('client', 'client?id=service-tablet', 'celsius', {
+    colorScheme: 'dark',
+    viewport: { width: 1280, height: 1000 },
+  });
+  await draw('topics', 'topics', 'celsius', {
+    colorScheme: 'dark',
+    viewport: { width: 1280, height: 1000 },
+    async prepare(tab) {
+      for (const name of [/^plant/, /^hall-2/, /^press-1 /, /^temperature/])
+        await tab.getByRole('button', { name }).click();
+    },
+  });
+} finally {
+  await plant.close();
+}

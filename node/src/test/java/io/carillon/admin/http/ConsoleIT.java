@@ -1,0 +1,55 @@
+package io.carillon.admin.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.testing.InstalledProgram;
+import io.carillon.testing.WithOwnNodes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs the console's checks and its tests in Chromium, which are in {@code
+ * src/test/browser/console}.
+ */
+@Tag("programs")
+@WithOwnNodes
+final class ConsoleIT {
+    private static final long MINUTES_MAX = 15;
+
+    @TempDir Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"check", "test"})
+    void passes(String script) throws Exception {
+        run(script, Map.of());
+    }
+
+    @Test
+    @Tag("long")
+    void passesWithAHundredThousandClients() throws Exception {
+        run("test", Map.of("CROWD", "100000"));
+    }
+
+    private void run(String script, Map<String, String> variables) throws Exception {
+        Path log = folder.resolve("log");
+        ProcessBuilder npm =
+                new ProcessBuilder(InstalledProgram.find("npm", "npm").toString(), "run", script)
+                        .directory(Path.of("src/test/browser").toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile());
+        npm.environment().put("CHROMIUM", InstalledProgram.find("chromium", "chromium").toString());
+        npm.environment().putAll(variables);
+        Process run = npm.start();
+        if (!run.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {
+            run.descendants().forEach(ProcessHandle::destroyForcibly);
+        }
+        assertEquals(0, run.waitFor(), Files.readString(log));
+    }
+}

@@ -1,0 +1,286 @@
+package io.carillon.admin.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.admin.http.HttpNode.Answer;
+import io.carillon.api.access.TokenFile;
+import io.carillon.config.ConfigException;
+import io.carillon.config.ConfigReader;
+import io.carillon.e2e.broker.Pki;
+import io.carillon.node.deployment.StartException;
+import io.carillon.pem.CertificateFile;
+import io.carillon.pem.TlsManagers;
+import io.carillon.testing.Commands;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who gets in over HTTP, and how much one may ask. */
+final class HttpGuardsTest {
+    private static final String CALLER = "POST UserService/GetCaller";
+
+    @TempDir Path data;
+
+    private String tokens() throws IOException {
+        return "admin.tokens="
+                + Files.writeString(
+                        data.resolve("tokens"), "grafana read " + TokenFile.sha256("t1"));
+    }
+
+    @Test
+    void theNodesOwnUserNeedsNoTokenUnlessItSpeaksForOthers() throws Exception {
+        try (HttpNode node = new HttpNode(data)) {
+            assertEquals("admin", node.send(CALLER, "").json().get("role").getAsString());
+            assertEquals(
+                    200,
+                    node.send(CALLER, "", "Host: localhost:1", "Origin: http://localhost:1")
+                            .status());
+            node.send(CALLER, "", "X-Forwarded-For: 192.0.2.1").assertProblem(401, "admin.tokens");
+            node.send(CALLER, "", "Authorization: Bearer wrong")
+                    .assertProblem(401, "does not know");
+            // A site whose name has come to stand for 127.0.0.1.
+            node.send(
+                            CALLER,
+                            "",
+                            "Host: localhost.example.org",
+                            "Origin: http://localhost.example.org",
+                            "Sec-Fetch-Site: same-origin")
+                    .assertProblem(401, "no token");
+        }
+    }
+
+    @Test
+    @Tag("programs")
+    void anotherUserOfThisHostNeedsTheToken() throws Exception {
+        try (HttpNode node = new HttpNode(data)) {
+            String request = node.head(CALLER, List.of("Connection: close"));
+            String script =
+                    "exec 3<>/dev/tcp/127.0.0.1/%d; cat >&3; cat <&3"
+                            .formatted(node.url().getPort());
+            String answer =
+                    Commands.run(
+                            request,
+                            List.of(
+                                    "setpriv",
+                                    "--reuid=nobody",
+                                    "--regid=nogroup",
+                                    "--clear-groups",
+                                    "bash",
+                                    "-c",
+                                    script));
+            assertTrue(answer.startsWith("HTTP/1.1 401") && answer.contains("admin.token"), answer);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Origin: http://example.org",
+                "Origin: null",
+                "Origin: http://127.0.0.1:1",
+                "Sec-Fetch-Site: cross-site",
+                "Sec-Fetch-Site: same-site"
+            })
+    void aPageOfAnotherOriginIsRefused(String header) throws Exception {
+        try (HttpNode node = new HttpNode(data)) {
+            Answer answer = node.send("POST publish/a?retain", "x", header);
+            answer.assertProblem(403, "another origin");
+            assertFalse(answer.head().contains("access-control"));
+            assertEquals(404, node.send("GET retained/a", "").status());
+        }
+    }
+
+    @Test
+    void withLogInsEverybodyNeedsOneAndHasItsRole() throws Exception {
+        try (HttpNode node = new HttpNode(data, tokens())) {
+            node.send(CALLER, "").assertProblem(401, "admin.token is good");
+            String reader = "Authorization: Bearer t1";
+            assertEquals(200, node.send("GET retained", "", reader).status());
+            node.send("GET retained?payloads", "", reader).assertProblem(403, "needs admin");
+            node.send("POST publish/a", "x", reader)
+                    .assertProblem(403, "grafana has the role read");
+            String local =
+                    "Authorization: Bearer "
+                            + Files.readString(data.resolve("admin.token")).strip();
+            assertEquals(200, node.send("POST publish/a", "x", local).status());
+        }
+    }
+
+    @Test
+    void aUserHasItsRoleAndGuessingIsHeldOff() throws Exception {
+        Path users = Files.createFile(data.resolve("users"));
+        try (HttpNode node =
+                new HttpNode(
+                        data,
+                        "auth.passwords.file=" + users,
+                        "admin.users=ana=operate",
+                        "auth.passwords.failuresMax=2")) {
+            String local =
+                    "Authorization: Bearer "
+                            + Files.readString(data.resolve("admin.token")).strip();
+            for (String user : List.of("ana", "device")) {
+                assertEquals(
+                        200,
+                        node.send(
+                                        "POST UserService/AddUser",
+                                        "{\"name\": \"%s\", \"password\": \"%s\"}"
+                                                .formatted(user, base64("pass:wörd 1")),
+                                        local)
+                                .status());
+            }
+            assertEquals(
+                    "operate",
+                    node.send(CALLER, "", basic("ana:pass:wörd 1"))
+                            .json()
+                            .get("role")
+                            .getAsString());
+            for (String wrong :
+                    List.of(
+                            basic("device:pass:wörd 1"),
+                            basic("ana"),
+                            "Authorization: Basic !",
+                            basic("ana:1"),
+                            basic("ana:2"))) {
+                node.send(CALLER, "", wrong).assertProblem(401, "user name or password is wrong");
+            }
+            node.send(CALLER, "", basic("ana:3")).assertProblem(429, "too many passwords");
+            assertEquals(200, node.send("DELETE users/ana", "", local).status());
+            assertNotEquals(200, node.send(CALLER, "", basic("ana:pass:wörd 1")).status());
+        }
+    }
+
+    private static String basic(String text) {
+        return "Authorization: Basic " + base64(text);
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+
+    @Test
+    void aStrangerIsRefusedBeforeItsBodyComes() throws Exception {
+        try (HttpNode node = new HttpNode(data, tokens())) {
+            node.sendRaw(
+                            node.head(
+                                    "POST publish/a",
+                                    List.of("Content-Length: 1000000", "Expect: 100-continue")))
+                    .assertProblem(401, "no token");
+        }
+    }
+
+    @Test
+    void bodiesAndHeadsAreLimited() throws Exception {
+        try (HttpNode node = new HttpNode(data, "mqtt.maxPacketSize=64KiB")) {
+            String large = "x".repeat(300_000);
+            node.send("POST publish/a", large).assertProblem(413, "mqtt.maxPacketSize");
+            String chunked =
+                    node.head(
+                            "POST publish/a",
+                            List.of("Transfer-Encoding: chunked", "Connection: close"));
+            node.sendRaw(
+                            chunked
+                                    + Integer.toHexString(large.length())
+                                    + "\r\n"
+                                    + large
+                                    + "\r\n0\r\n\r\n")
+                    .assertProblem(413, "send less");
+            node.sendRaw(chunked + "zz\r\n").assertProblem(400, "chunks are broken");
+            node.sendRaw("hello\r\n\r\n").assertProblem(400, "no request of HTTP/1.1");
+        }
+    }
+
+    @Test
+    void requestsAreLimitedByTheSecond() throws Exception {
+        try (HttpNode node = new HttpNode(data, "admin.http.requestRate=1")) {
+            Answer refused =
+                    await().pollInterval(Duration.ofMillis(1))
+                            .until(() -> node.send(CALLER, ""), answer -> answer.status() != 200);
+            refused.assertProblem(429, "admin.http.requestRate");
+            assertTrue(refused.head().contains("retry-after: 1"));
+            await().until(() -> node.send(CALLER, "").status() == 200);
+        }
+    }
+
+    @Test
+    void itHasTheCertificatesOfGrpc() throws Exception {
+        Pki pki = new Pki(data, List.of("127.0.0.1"));
+        SSLContext trusting = SSLContext.getInstance("TLS");
+        trusting.init(null, TlsManagers.trust(CertificateFile.read(pki.authorityFile())), null);
+        try (HttpNode node =
+                        new HttpNode(
+                                data,
+                                tokens(),
+                                "admin.tls.certificate=" + pki.certificateFile(),
+                                "admin.tls.privateKey=" + pki.privateKeyFile());
+                HttpClient https = HttpClient.newBuilder().sslContext(trusting).build()) {
+            assertEquals("https", node.url().getScheme());
+            HttpRequest request =
+                    HttpRequest.newBuilder(node.url().resolve("/api/v1/cluster"))
+                            .header("Authorization", "Bearer t1")
+                            .build();
+            assertEquals(200, https.send(request, BodyHandlers.ofString()).statusCode());
+        }
+    }
+
+    /** Nodes that shared a host before there was a console still do. */
+    @Test
+    void onlyAPortThatWasChosenHasToBeFree() throws Exception {
+        InetAddress host = InetAddress.getByName("127.199.0.28");
+        try (ServerSocket taken = new ServerSocket(8480, 1, host)) {
+            try (HttpNode node = new HttpNode(data, "admin.bind=127.199.0.28:9883")) {
+                assertEquals(host.getHostAddress(), node.url().getHost());
+                assertNotEquals(taken.getLocalPort(), node.url().getPort());
+                assertEquals(200, node.send("GET /", "").status());
+            }
+            String refusal =
+                    assertThrows(
+                                    StartException.class,
+                                    () -> new HttpNode(data, "admin.http.bind=127.199.0.28:8480"))
+                            .getMessage();
+            assertTrue(refusal.contains("admin.http.bind 127.199.0.28:8480"), refusal);
+        }
+        try (HttpNode node = new HttpNode(data, "admin.http.enabled=false")) {
+            assertEquals(Optional.empty(), node.broker().consoleUrl());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "admin.http.bind=0.0.0.0:8480, without TLS",
+        "admin.http.bind=0.0.0.0:8480, none of them could log in",
+        "admin.users=ana=admin, needs auth.passwords.file"
+    })
+    void nothingIsOpenByAccident(String setting, String cause) {
+        String refusal =
+                assertThrows(
+                                ConfigException.class,
+                                () ->
+                                        new ConfigReader(Map.of(), "test")
+                                                .read(Optional.empty(), List.of(setting)))
+                        .getMessage();
+        assertTrue(refusal.contains(cause), refusal);
+    }
+}
