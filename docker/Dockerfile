@@ -9,32 +9,20 @@ ARG BASE_IMAGE=debian:bookworm-20261104-slim@sha256:734a72b3d6142a71993b4bc580ca
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -q -DskipTests -Daot.skip -pl node -am package \
-    && mkdir -p /image/opt \
-    && cp -a node/target/carillon /image/opt/carillon
+# Java's own options come before CARILLON_JAVA_OPTS, which win. Without a limit for the container half of the
+# machine's memory is the heap's; else lib/memory.sh says how much.
+RUN JLINK_OPTIONS=--add-options=-XX:MaxRAMPercentage=50 node/package --tree /image/opt/carillon \
+    && rm -r /image/opt/carillon/share \
+    && ln -s carillon/java /image/opt/java
 
-# Native code where Java looks first: it is not unpacked at each start, so /tmp may forbid programs.
-WORKDIR /image/opt/carillon/native
-RUN case $(uname -m) in aarch64) rocksdb=-linux-aarch64 ;; *) rocksdb=-linux64 ;; esac \
-    && jar xf ../lib/rocksdbjni-*.jar "librocksdbjni$rocksdb.so" \
-    && mv "librocksdbjni$rocksdb.so" librocksdbjni.so \
-    && for netty in ../lib/netty-*-linux-"$(uname -m | sed 's/aarch64/aarch_64/')".jar; do \
-           jar xf "$netty" META-INF/native; \
-       done \
-    && mv META-INF/native/*.so . \
-    && rm -r META-INF
+FROM ${BASE_IMAGE} AS base
+# slim: of a Debian only what a node needs; whole: all of it.
+ARG ROOT=slim
+COPY docker/slim /
+RUN /slim /picked
 
-# A Java of the modules that the jars use, and jcmd to look into a node. Its own options come before
-# CARILLON_JAVA_OPTS, which win. Without a limit for the container half of the machine's memory is the
-# heap's; else lib/memory.sh says how much.
-RUN cd ../lib \
-    && modules=$(jdeps -q --multi-release 9 --ignore-missing-deps --print-module-deps -cp '*' *.jar) \
-    && jlink --add-modules "$modules,jdk.jcmd" --no-header-files --no-man-pages \
-        --add-options='-XX:MaxRAMPercentage=50 -Djava.library.path=/opt/carillon/native' \
-        --output /image/opt/java \
-    && /image/opt/java/bin/java -Xshare:dump # for starts that have no archive of their own
-
-FROM ${BASE_IMAGE}
+FROM scratch
+COPY --from=base /picked/ /
 ARG VERSION=0.1.0-SNAPSHOT
 ARG REVISION=unknown
 LABEL org.opencontainers.image.title="Carillon" \
@@ -43,7 +31,7 @@ LABEL org.opencontainers.image.title="Carillon" \
       org.opencontainers.image.version="$VERSION" \
       org.opencontainers.image.revision="$REVISION"
 # The locale is for shells and Java's own programs: the launchers take care of themselves.
-ENV JAVA_HOME=/opt/java PATH=/opt/carillon/bin:/opt/java/bin:$PATH LANG=C.UTF-8
+ENV JAVA_HOME=/opt/java PATH=/opt/carillon/bin:/opt/java/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8
 COPY --from=build /image/ /
 COPY docker/health docker/hello /opt/carillon/bin/
 COPY docker/carillon.yaml /etc/carillon/carillon.yaml

@@ -59,6 +59,10 @@ find_java() {
         try_java "$CARILLON_JAVA_HOME" CARILLON_JAVA_HOME || java_not_found CARILLON_JAVA_HOME
         return 0
     fi
+    # Archives and packages bring their own.
+    if [ -d "${home:-/nonexistent}/java" ] && try_java "$home/java" "its own"; then
+        return 0
+    fi
     if [ -n "${JAVA_HOME:-}" ] && try_java "$JAVA_HOME" JAVA_HOME; then
         return 0
     fi

@@ -113,6 +113,7 @@ public final class Main {
                             });
             awaitServing(broker);
             ready.print("carillon ready in " + millisSinceStart() + " ms: " + broker.summary());
+            ServiceManager.notifyReady();
         } catch (StartException | StorageException e) {
             if (started.cancel(false)) { // else it runs, and the log is closed after it
                 logging.close();

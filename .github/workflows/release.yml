@@ -1,0 +1,66 @@
+# Publishes a tag such as v1.0.0. The steps are in .ci/release, which runs anywhere without publishing.
+# Needs the secret SIGNING_KEY: an armoured OpenPGP key without a passphrase.
+name: release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: read
+
+env:
+  TAG: ${{ github.ref_name }}
+
+jobs:
+  build:
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25}
+      - uses: azure/setup-helm@v4
+      - run: sudo apt-get update && sudo apt-get install -y debootstrap debian-archive-keyring systemd-container rpm
+      - run: .ci/release build
+      - run: sudo .ci/release test
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.runner }}
+          path: node/target/packages
+
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+      packages: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/checkout@v4
+      # One after the other: both have the files that are the same for all processors.
+      - uses: actions/download-artifact@v4
+        with: {name: ubuntu-24.04-arm, path: node/target/packages}
+      - uses: actions/download-artifact@v4
+        with: {name: ubuntu-24.04, path: node/target/packages}
+      - name: Sign
+        run: |
+          : "${SIGNING_KEY:?set this secret of the repository}"
+          .ci/release sign
+        env:
+          SIGNING_KEY: ${{ secrets.SIGNING_KEY }}
+      - name: Push the image for both processors
+        run: |
+          version=${TAG#v}
+          image=ghcr.io/${GITHUB_REPOSITORY,,}:$version
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          for arch in amd64 arm64; do
+            docker load --input "node/target/packages/carillon-$version-image-$arch.tar.gz"
+            docker tag "carillon:$version-$arch" "$image-$arch"
+            docker push "$image-$arch"
+          done
+          docker buildx imagetools create --tag "$image" "$image-amd64" "$image-arm64"
+      - run: gh release create "$TAG" --verify-tag --generate-notes node/target/packages/*
