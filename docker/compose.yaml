@@ -1,5 +1,9 @@
 # Three nodes, Prometheus and Grafana on this machine. In the project's folder:
 #   docker compose -f docker/compose.yaml up --build --wait
+# or with podman-compose, which has no --wait, and in version 1.0 reads neither name nor stop_grace_period:
+#   podman-compose -p carillon -f docker/compose.yaml up --build -d
+#   until podman exec carillon_n1_1 health; do sleep 1; done
+#   podman-compose -p carillon -f docker/compose.yaml down -t 40
 # MQTT is then at ports 1883, 1884 and 1885, Grafana at http://localhost:3000, Prometheus at 9090.
 # Anybody who reaches these ports may connect: it is for trying things out, and they are for this machine.
 name: carillon
@@ -51,8 +55,9 @@ services:
     ports: ["127.0.0.1:1885:1883", "127.0.0.1:8085:8083", "127.0.0.1:9466:9464"]
     volumes: ["n3:/var/lib/carillon"]
 
+  # Images are named with their registry: podman assumes none.
   prometheus:
-    image: ${PROMETHEUS_IMAGE:-prom/prometheus:v3.5.0@sha256:63805ebb8d2b3920190daf1cb14a60871b16fd38bed42b857a3182bc621f4996}
+    image: ${PROMETHEUS_IMAGE:-docker.io/prom/prometheus:v3.5.0@sha256:63805ebb8d2b3920190daf1cb14a60871b16fd38bed42b857a3182bc621f4996}
     restart: unless-stopped
     ports: ["127.0.0.1:9090:9090"]
     volumes:
@@ -60,7 +65,7 @@ services:
       - ../helm/carillon/rules:/etc/prometheus/rules:ro
       - prometheus:/prometheus
   grafana:
-    image: ${GRAFANA_IMAGE:-grafana/grafana:12.1.0@sha256:6ac590e7cabc2fbe8d7b8fc1ce9c9f0582177b334e0df9c927ebd9670469440f}
+    image: ${GRAFANA_IMAGE:-docker.io/grafana/grafana:12.1.0@sha256:6ac590e7cabc2fbe8d7b8fc1ce9c9f0582177b334e0df9c927ebd9670469440f}
     restart: unless-stopped
     # Anybody may look, and change what is not kept.
     environment:

@@ -7,6 +7,7 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.cluster.DiscoveryConfig;
 import io.carillon.config.node.NodeKeys;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -23,16 +24,9 @@ final class ComposeIT {
     @Test
     @SuppressWarnings("unchecked")
     void nodesAreOneClusterAndAllFilesAreThere() throws Exception {
-        var file =
-                (Map<String, Object>)
-                        Chart.yaml(Files.readString(FOLDER.resolve("compose.yaml")))
-                                .iterator()
-                                .next();
-        var services = (Map<String, Map<String, Object>>) file.get("services");
-
         Set<String> nodes = new HashSet<>();
         Set<Object> seeds = new HashSet<>();
-        for (Map.Entry<String, Map<String, Object>> service : services.entrySet()) {
+        for (Map.Entry<String, Map<String, Object>> service : services().entrySet()) {
             if ("carillon".equals(service.getValue().get("image"))) {
                 var environment = (Map<String, String>) service.getValue().get("environment");
                 CarillonConfig config =
@@ -52,5 +46,28 @@ final class ComposeIT {
         }
         assertEquals(Set.of("n1:5701", "n2:5701", "n3:5701"), nodes);
         assertEquals(nodes, seeds);
+    }
+
+    /** Podman, unlike Docker, looks for an image in no registry unless its name has one. */
+    @Test
+    void imagesThatArePulledNameTheirRegistry() throws IOException {
+        List<String> pulled =
+                services().values().stream()
+                        .filter(service -> !service.containsKey("build"))
+                        .map(service -> String.valueOf(service.get("image")))
+                        .toList();
+
+        assertEquals(2, pulled.size());
+        pulled.forEach(image -> assertTrue(image.contains(":-docker.io/"), image));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, Map<String, Object>> services() throws IOException {
+        var file =
+                (Map<String, Object>)
+                        Chart.yaml(Files.readString(FOLDER.resolve("compose.yaml")))
+                                .iterator()
+                                .next();
+        return (Map<String, Map<String, Object>>) file.get("services");
     }
 }
