@@ -121,7 +121,6 @@ final class Dashboard {
                 .and("label", title)
                 .and("type", "query")
                 .and("datasource", Panel.dataSource())
-                .and("definition", query)
                 .and("query", Fields.of("query", query).and("refId", "labels"))
                 .and("refresh", 2)
                 .and("sort", 1);

@@ -19,6 +19,7 @@ final class Project {
 
     static final Path METRICS = NODE.resolve("METRICS.md");
     static final Path SOURCES = NODE.resolve("src/test/resources/dashboards");
+    static final Path SCHEMA_CHECK = NODE.resolve("src/test/browser/dashboards/schema.mjs");
     static final Path RULE_TESTS = NODE.resolve("src/test/resources/rules");
 
     private Project() {}

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -83,6 +84,27 @@ final class Prometheus implements AutoCloseable {
                 .map(series -> (List<?>) series.fields().get("value"))
                 .map(value -> number(value.get(1).toString()))
                 .toList();
+    }
+
+    /** The labels of each line that a query draws over the last minute. */
+    List<Source> lines(String expression) throws IOException, InterruptedException {
+        long now = Instant.now().getEpochSecond();
+        String text = URLEncoder.encode(expression, StandardCharsets.UTF_8);
+        return ask("query_range?step=1&start=" + (now - 60) + "&end=" + now + "&query=" + text)
+                .list("result")
+                .stream()
+                .filter(Prometheus::hasPoint)
+                .map(series -> series.part("metric"))
+                .toList();
+    }
+
+    private static boolean hasPoint(Source series) {
+        return ((List<?>) series.fields().get("values"))
+                .stream()
+                        .anyMatch(
+                                point ->
+                                        Double.isFinite(
+                                                number(((List<?>) point).get(1).toString())));
     }
 
     private static double number(String text) {

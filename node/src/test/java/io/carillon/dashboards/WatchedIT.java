@@ -43,11 +43,18 @@ final class WatchedIT {
     private static final int HTTP_PORT = 9464;
     private static final int MESSAGES = 70;
     private static final Pattern NAME = Pattern.compile("\\b(?:carillon|jvm|process)_[a-z_]+\\b");
+    private static final Pattern LEGEND = Pattern.compile("\\{\\{\\s*(\\w+)\\s*}}");
 
     /** No listener has one here. */
     private static final String CERTIFICATE = "carillon_certificate_expiry_timestamp_seconds";
 
-    @RegisterExtension static final RunningCluster THREE = RunningCluster.three();
+    /** With a sink, so that its series are there. Nobody publishes to it. */
+    @RegisterExtension
+    static final RunningCluster THREE =
+            RunningCluster.onLoopback(
+                    3,
+                    "sinks.idle.topics=idle/#",
+                    "sinks.idle.http.url=http://<host>:" + HTTP_PORT + "/idle");
 
     @AutoClose private final Clients clients = new Clients();
     @TempDir Path folder;
@@ -100,25 +107,47 @@ final class WatchedIT {
     }
 
     private static void dashboardsShowSomething(Prometheus prometheus) {
-        List<String> open = new ArrayList<>();
+        List<Source> open = new ArrayList<>();
         for (Path file : Project.files(Project.DASHBOARDS)) {
-            for (Source panel : Source.read(file).list("panels")) {
-                panel.list("targets").forEach(target -> open.add(asked(target.text("expr"))));
-            }
+            Source.read(file).list("panels").forEach(panel -> open.addAll(panel.list("targets")));
         }
         assertTrue(open.size() > 50, "only " + open.size() + " queries");
-        await("queries without a number: " + open)
-                .atMost(DEADLINE)
+        await().atMost(DEADLINE)
                 .pollInterval(Duration.ofSeconds(1))
-                .until(
+                .untilAsserted(
                         () -> {
-                            for (String query : List.copyOf(open)) {
-                                if (prometheus.query(query).stream().anyMatch(Double::isFinite)) {
-                                    open.remove(query);
+                            for (Source target : List.copyOf(open)) {
+                                if (draws(prometheus, target)) {
+                                    open.remove(target);
                                 }
                             }
-                            return open.isEmpty();
+                            assertEquals(
+                                    List.of(),
+                                    open,
+                                    "queries that draw nothing, or lines that the legend can't name");
                         });
+    }
+
+    /** True if a query has a number for its table, or lines with the labels of its legend. */
+    private static boolean draws(Prometheus prometheus, Source target)
+            throws IOException, InterruptedException {
+        String query = asked(target.text("expr"));
+        if (target.has("instant")) {
+            return prometheus.query(query).stream().anyMatch(Double::isFinite);
+        }
+        List<String> labels =
+                LEGEND.matcher(target.text("legendFormat"))
+                        .results()
+                        .map(label -> label.group(1))
+                        .toList();
+        List<Source> lines = prometheus.lines(query);
+        // A line without any label is the zero that stands in until there is another.
+        List<Source> named =
+                lines.stream()
+                        .filter(line -> labels.isEmpty() || !line.fields().isEmpty())
+                        .toList();
+        return !named.isEmpty()
+                && named.stream().allMatch(line -> labels.stream().allMatch(line::has));
     }
 
     /** A query as Grafana sends it. */
