@@ -470,6 +470,12 @@
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-gatewayapi</artifactId>
+        <version>${fabric8.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
         <artifactId>certmanager-model</artifactId>
         <version>${fabric8.version}</version>
         <scope>test</scope>

@@ -19,6 +19,8 @@ image:
 
 # Instead of a name made of the release's and the chart's.
 fullnameOverride: ""
+# For all objects and pods, but not for volume claims, whose template no upgrade may change.
+commonLabels: {}
 
 cluster:
   # Copies of durable state: 3 survive the loss of one node, 5 of two, 1 and 2 of none.
@@ -94,6 +96,14 @@ service:
   # for clients in the cluster, NAME-internal. True publishes them nevertheless.
   publishPlaintext: false
   annotations: {}
+  # By listener, those of config.listeners too: {mqtts: 30883}. Wins over a listener's nodePort.
+  nodePorts: {}
+  # Addresses that lead to your hosts. They are outside the cluster, as publishPlaintext means it.
+  externalIPs: []
+  # More ports, as in a Service, for sidecars: [{name: rest, port: 80, targetPort: 8000}].
+  extraPorts: []
+  # The address to ask the load balancer for; the service for sensors asks for the same.
+  loadBalancerIP: ""
   loadBalancerClass: ""
   loadBalancerSourceRanges: []
   # Local keeps clients' addresses and saves a hop; the load balancer has to look at healthCheckNodePort.
@@ -102,7 +112,27 @@ service:
   ipFamilies: []
   ipFamilyPolicy: ""
 
+# WebSocket through an ingress controller, which ends TLS: the path of listeners.ws leads to that listener.
+ingress:
+  enabled: false
+  className: ""
+  annotations: {}
+  # Without any, all names.
+  hosts: []
+  # Secret of type kubernetes.io/tls for them.
+  tlsSecretName: ""
+
+# The same through the Gateway API.
+httpRoute:
+  enabled: false
+  # The gateways, as in an HTTPRoute: [{name: public, namespace: gateways}].
+  parentRefs: []
+  annotations: {}
+  hostnames: []
+
 persistence:
+  # False is for tests: a node's data, up to size, lies on its host and goes with its pod. No upgrade can change it.
+  enabled: true
   size: 20Gi
   # Fast fsync is what QoS 1 and 2 wait for: local or provisioned SSDs. Without a name the default class.
   storageClassName: ""
@@ -125,6 +155,13 @@ preStopSeconds: 5
 startupSeconds: 900
 # So long a node has to stay ready until the next one is restarted.
 minReadySeconds: 10
+# As in a StatefulSet: {rollingUpdate: {partition: 2}} tries an upgrade on the last node, {type: OnDelete} leaves it to you.
+updateStrategy: {}
+# Timings as in a pod: initialDelaySeconds, periodSeconds, timeoutSeconds and failureThreshold. Without them a node
+# is asked every 5 s for startupSeconds, restarted after 6 failures 10 s apart, and not ready after 2 that are 5 s apart.
+startupProbe: {}
+livenessProbe: {}
+readinessProbe: {}
 
 podDisruptionBudget:
   enabled: true
@@ -135,6 +172,8 @@ antiAffinity: soft
 affinity: {}
 # And evenly in different zones, where possible.
 topologyKey: topology.kubernetes.io/zone
+# Instead of topologyKey, as in a pod; without a labelSelector they are about the nodes of this release.
+topologySpreadConstraints: []
 # The distribution has native code for arm64, too, but has been tested on amd64 only. For arm64 build the
 # image on such a machine and change this.
 nodeSelector:
@@ -149,7 +188,9 @@ serviceAccount:
 
 # Kernel settings of the pod, such as {name: net.core.somaxconn, value: "16384"}.
 sysctls: []
-# As in a pod; what is set here wins, and null takes a line away, such as runAsUser where OpenShift chooses it.
+# Nodes run as user and group 10001. False leaves runAsUser, runAsGroup and fsGroup to OpenShift, which refuses fixed ones.
+fixedUserId: true
+# As in a pod; what is set here wins.
 podSecurityContext: {}
 containerSecurityContext: {}
 podAnnotations: {}
@@ -161,7 +202,8 @@ networkPolicy:
   # Who may connect to listeners and who may read metrics, as in a NetworkPolicy's "from"; empty: anybody.
   clientsFrom: []
   metricsFrom: []
-  # The same for the admin API, if config.admin.bind lets others than the pod itself call.
+  # The same for the admin API and the console, if config.admin.bind or
+  # config.admin.http.bind lets others than the pod itself call.
   adminFrom: []
 
 metrics:
@@ -180,9 +222,13 @@ autoscaling:
 
 # As in a pod. CARILLON_... variables win over config.
 extraEnv: []
+# All keys of a secret or config map as variables: [{secretRef: {name: passwords}}].
 extraEnvFrom: []
 # Secrets need defaultMode: 0440, or everybody on the pod can read them.
 extraVolumes: []
 extraVolumeMounts: []
 initContainers: []
+# Containers that start after those and before the node, and stop after it: for what it needs, such as a database's proxy.
+sidecars: []
+# Containers that start and stop together with the node.
 extraContainers: []

@@ -21,6 +21,18 @@ def revision(stateful):
     return hashlib.sha1(text.encode()).hexdigest()[:8]
 
 
+def partition(stateful):
+    """The number of the first pod that an update is for."""
+    strategy = stateful["spec"].get("updateStrategy", {})
+    if strategy.get("type") == "OnDelete":
+        return stateful["spec"]["replicas"]
+    return strategy.get("rollingUpdate", {}).get("partition", 0)
+
+
+def number(pod):
+    return int(pod.name.rsplit("-", 1)[1])
+
+
 class Cluster:
     """Does for one StatefulSet what its controller does, with as many pods as it asks for."""
 
@@ -29,6 +41,7 @@ class Cluster:
         self.objects, self.pods, self.faults = {}, {}, []
         self.lock, self.addresses = threading.RLock(), 1
         self.began = time.time()
+        self.project_user = None  # the one user id that pods may have, as in a project of OpenShift
         self.log = open(f"{work}/events.log", "a", buffering=1)
         Network(self, podman)
         threading.Thread(target=self.control, daemon=True).start()
@@ -42,6 +55,16 @@ class Cluster:
         """A pod never gets the address of one before it."""
         self.addresses += 1
         return f"{PODS}.{self.addresses}"
+
+    def admit(self, name, security):
+        """A pod's security context, with what OpenShift would fill in."""
+        if self.project_user is None:
+            return security
+        given = {"runAsUser": self.project_user, "fsGroup": self.project_user}
+        for key, allowed in given.items():
+            if security.get(key, allowed) != allowed:
+                self.faults.append(f"{name}: {key} {security[key]} is not the project's")
+        return security | given
 
     def all(self, kind):
         return [each for (of, _), each in self.objects.items() if of == kind]
@@ -87,7 +110,7 @@ class Cluster:
         for gone in [pod for pod in self.pods.values() if pod.gone]:
             del self.pods[gone.name]
         wanted = [f"{name}-{i}" for i in range(spec["replicas"])]
-        claims = [each["metadata"]["name"] for each in spec["volumeClaimTemplates"]]
+        claims = [each["metadata"]["name"] for each in spec.get("volumeClaimTemplates", [])]
         for each in wanted:
             if each not in self.pods:
                 pod = Pod(self, each, spec["template"], spec["serviceName"], claims, latest)
@@ -96,7 +119,7 @@ class Cluster:
         for each in self.pods.values():
             if each.name not in wanted:
                 each.delete()
-        for each in reversed(wanted):
+        for each in reversed(wanted[partition(stateful) :]):
             pod = self.pods[each]
             if pod.revision != latest:
                 pod.delete()
@@ -104,12 +127,13 @@ class Cluster:
                 return
 
     def ready(self):
-        """True if there are as many pods as there should be, of the latest revision, and all are ready."""
+        """True if there are as many pods as there should be, updated as far as asked, and all are ready."""
         with self.lock:
             (stateful,) = self.all("StatefulSet")
             latest = revision(stateful)
             return len(self.pods) == stateful["spec"]["replicas"] and all(
-                pod.available(0) and pod.revision == latest for pod in self.pods.values()
+                pod.available(0) and (pod.revision == latest or number(pod) < partition(stateful))
+                for pod in self.pods.values()
             )
 
     def run_hook(self, rendered):

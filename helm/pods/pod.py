@@ -6,6 +6,7 @@ import threading
 import time
 
 from files import Files
+from helpers import Helpers
 from network import DOMAIN, NETWORK, PODS
 from probes import Probes
 
@@ -28,9 +29,10 @@ class Pod(threading.Thread):
         self.labels = dict(template["metadata"].get("labels", {}))
         self.labels["statefulset.kubernetes.io/pod-name"] = name
         self.address = cluster.next_address()
-        self.security = self.spec.get("securityContext", {})
+        self.security = cluster.admit(name, self.spec.get("securityContext", {}))
         group = self.security.get("fsGroup", 0)
         self.files = Files(cluster, name, group, self.spec.get("volumes", []), claims)
+        self.where, self.helpers = {}, Helpers(self)
         self.running = self.ready = self.deleting = self.gone = False
         self.container, self.restarts, self.since, self.peak = None, 0, 0, 0
         self.ended, self.loses_volumes = threading.Event(), False
@@ -57,7 +59,7 @@ class Pod(threading.Thread):
             self.ready, self.since = ready, time.time()
             self.event("ready" if ready else f"not ready {why}"[:300])
 
-    def environment(self):
+    def environment(self, box):
         fields = {
             "metadata.name": self.name,
             "metadata.namespace": self.cluster.namespace,
@@ -65,7 +67,11 @@ class Pod(threading.Thread):
         }
         fields |= {f"metadata.labels['{name}']": value for name, value in self.labels.items()}
         variables = {}
-        for each in self.box.get("env", []):
+        for each in box.get("envFrom", []):
+            kind = "secret" if "secretRef" in each else "configMap"
+            for name, value in self.cluster.data(kind, each[kind + "Ref"]["name"]).items():
+                variables[each.get("prefix", "") + name] = value.decode()
+        for each in box.get("env", []):
             value, source = each.get("value", ""), each.get("valueFrom", {})
             if "fieldRef" in source:
                 value = fields[source["fieldRef"]["fieldPath"]]
@@ -79,49 +85,64 @@ class Pod(threading.Thread):
         return variables
 
     def launch(self):
-        """Starts the container with all that the pod asks for."""
-        where = self.files.prepare()
+        """Starts the first container with all that the pod asks for, and the others around it."""
+        self.where = self.files.prepare()
+        self.helpers.before()
+        container = self.create(self.box, self.name)
+        self.helpers.beside()
+        return container
+
+    def network(self):
+        """The options of a container that has the pod's address, or shares it with the others."""
+        if self.helpers.sandbox:
+            return ["--network", f"container:{self.helpers.sandbox}"]
         namespace = self.cluster.namespace
-        hosts = f"{self.files.folder}/hosts"
-        with open(hosts, "w") as file:
-            full = f"{self.name}.{self.service}.{namespace}.svc.{DOMAIN} " if self.service else ""
-            file.write(f"127.0.0.1 localhost\n::1 localhost\n{self.address} {full}{self.name}\n")
-        log = f"{self.cluster.work}/{self.name}.log"
-        words = ["run", "--detach", "--hostname", self.name, "--pull", "never"]
-        words += ["--network", NETWORK, "--ip", self.address, "--no-hosts", "-v", f"{hosts}:/etc/hosts"]
+        words = ["--network", NETWORK, "--ip", self.address]
         words += ["--dns", f"{PODS}.1", "--dns-option", "ndots:5"]
         for domain in f"{namespace}.svc.{DOMAIN}", f"svc.{DOMAIN}", DOMAIN:
             words += ["--dns-search", domain]
-        words += ["--log-driver", "k8s-file", "--log-opt", f"path={log}", "--pids-limit", "4096"]
-        words += self.rights() + self.limits()
-        for name, value in self.environment().items():
-            words += ["--env", f"{name}={value}"]
-        for mount in self.box.get("volumeMounts", []):
-            options = ":ro" if mount.get("readOnly") else ""
-            words += ["-v", f"{where[mount['name']]}:{mount['mountPath']}{options}"]
-        if "command" in self.box:
-            words += ["--entrypoint", json.dumps(self.box["command"])]
-        return self.cluster.podman(*words, self.box["image"], *self.box.get("args", []))
+        for each in self.security.get("sysctls", []):
+            words += ["--sysctl", f"{each['name']}={each['value']}"]
+        return words
 
-    def rights(self):
-        own, words = self.box.get("securityContext", {}), []
+    def create(self, box, log):
+        """Starts one container, whose output goes to the log of that name."""
+        hosts = f"{self.files.folder}/hosts"
+        with open(hosts, "w") as file:
+            full = f"{self.name}.{self.service}.{self.cluster.namespace}.svc.{DOMAIN} " if self.service else ""
+            file.write(f"127.0.0.1 localhost\n::1 localhost\n{self.address} {full}{self.name}\n")
+        words = ["run", "--detach", "--hostname", self.name, "--pull", "never"]
+        words += ["--no-hosts", "-v", f"{hosts}:/etc/hosts", "--pids-limit", "4096"]
+        words += ["--log-driver", "k8s-file", "--log-opt", f"path={self.cluster.work}/{log}.log"]
+        words += self.network() + self.rights(box) + self.limits(box)
+        for name, value in self.environment(box).items():
+            words += ["--env", f"{name}={value}"]
+        for mount in box.get("volumeMounts", []):
+            options = ":ro" if mount.get("readOnly") else ""
+            words += ["-v", f"{self.where[mount['name']]}:{mount['mountPath']}{options}"]
+        if "command" in box:
+            words += ["--entrypoint", json.dumps(box["command"])]
+        return self.cluster.podman(*words, box["image"], *box.get("args", []))
+
+    def rights(self, box):
+        own, words = box.get("securityContext", {}), []
         if "runAsUser" in self.security:
             user = f"{self.security['runAsUser']}:{self.security.get('runAsGroup', 0)}"
             words += ["--user", user]
         if "fsGroup" in self.security:
             words += ["--group-add", str(self.security["fsGroup"])]
+        for group in self.security.get("supplementalGroups", []):
+            words += ["--group-add", str(group)]
         if own.get("readOnlyRootFilesystem"):
             words += ["--read-only", "--read-only-tmpfs=false"]
         if own.get("allowPrivilegeEscalation") is False:
             words += ["--security-opt", "no-new-privileges"]
         for capability in own.get("capabilities", {}).get("drop", []):
             words += ["--cap-drop", capability]
-        for each in self.security.get("sysctls", []):
-            words += ["--sysctl", f"{each['name']}={each['value']}"]
         return words
 
-    def limits(self):
-        resources, words = self.box.get("resources", {}), []
+    def limits(self, box):
+        resources, words = box.get("resources", {}), []
         limits, requests = resources.get("limits") or {}, resources.get("requests") or {}
         if "memory" in limits:
             memory = str(int(quantity(limits["memory"])))
@@ -164,6 +185,7 @@ class Pod(threading.Thread):
             time.sleep(wait)
             wait = min(BACK_OFF_SECONDS_MAX, max(BACK_OFF_SECONDS, 2 * wait))
         self.running = False
+        self.helpers.remove()
         self.files.remove(self.loses_volumes)
         self.gone = True
         self.event("gone")

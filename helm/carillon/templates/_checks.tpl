@@ -27,8 +27,86 @@
 {{- if and .Values.autoscaling.enabled (lt (int .Values.autoscaling.maxReplicas) $replicas) -}}
 {{- fail (printf "autoscaling.maxReplicas is less than replicaCount, %d" $replicas) -}}
 {{- end -}}
+{{- range $label := list "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/managed-by" -}}
+{{- if hasKey ($.Values.commonLabels | default dict) $label -}}
+{{- fail (printf "commonLabels can't have %s, by which the release finds what is its own: choose another label" $label) -}}
+{{- end -}}
+{{- end -}}
+{{- include "carillon.checks.ports" . -}}
+{{- include "carillon.checks.webSocket" . -}}
+{{- include "carillon.checks.updateStrategy" . -}}
+{{- if .Release.IsUpgrade -}}
+{{- include "carillon.checks.sameVolumes" . -}}
+{{- end -}}
 {{- if and .Release.IsUpgrade (not .Values.autoscaling.enabled) -}}
 {{- include "carillon.checks.fewerNodes" . -}}
+{{- end -}}
+{{- end }}
+
+{{- define "carillon.checks.ports" -}}
+{{- $listeners := list -}}
+{{- $taken := dict -}}
+{{- range include "carillon.ports" . | fromYamlArray -}}
+{{- $listeners = append $listeners .listener -}}
+{{- if not .internal -}}
+{{- $_ := set $taken (printf "the name %s" .name) .listener -}}
+{{- $_ := set $taken (printf "%s port %d" .protocol (int .port)) .listener -}}
+{{- end -}}
+{{- end -}}
+{{- range $name, $_ := .Values.service.nodePorts -}}
+{{- if not (or (has $name $listeners) (hasKey $.Values.listeners $name)) -}}
+{{- fail (printf "service.nodePorts.%s: no such listener can be reached; there are %s" $name (join ", " $listeners)) -}}
+{{- end -}}
+{{- end -}}
+{{- range $port := include "carillon.extraPorts" . | fromYamlArray -}}
+{{- if has .own (list "members" "messages") -}}
+{{- fail (printf "service.extraPorts: %s leads to the port %s, where anybody could pass for a node; choose another targetPort" .name .own) -}}
+{{- end -}}
+{{- range list (printf "the name %s" .name) (printf "%s port %d" .protocol (int .port)) -}}
+{{- if hasKey $taken . -}}
+{{- fail (printf "service.extraPorts: %s is taken by %s; give %s another one" . (get $taken .) $port.name) -}}
+{{- end -}}
+{{- $_ := set $taken . $port.name -}}
+{{- end -}}
+{{- end -}}
+{{- range $name, $port := include "carillon.adminPorts" . | fromYaml -}}
+{{- if not $port -}}
+{{- fail (printf "config.admin.%sbind has port 0, and a service can't lead to a free port: name one" (eq $name "console" | ternary "http." "")) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{- define "carillon.checks.webSocket" -}}
+{{- range $name := list "ingress" "httpRoute" -}}
+{{- if and (get $.Values $name | default dict).enabled (not (include "carillon.webSocket" $)) -}}
+{{- fail (printf "%s leads to the listener ws, which is not there: set listeners.ws.enabled" $name) -}}
+{{- end -}}
+{{- end -}}
+{{- if and (.Values.httpRoute).enabled (not .Values.httpRoute.parentRefs) -}}
+{{- fail "httpRoute needs parentRefs, the gateways that serve it, such as [{name: public}]" -}}
+{{- end -}}
+{{- end }}
+
+{{- define "carillon.checks.updateStrategy" -}}
+{{- with .Values.updateStrategy -}}
+{{- if and (eq (toString .type) "OnDelete") .rollingUpdate -}}
+{{- fail "updateStrategy.rollingUpdate does not go with the type OnDelete: take one of them away" -}}
+{{- end -}}
+{{- $copies := int $.Values.cluster.replicas -}}
+{{- $most := max 1 (div (sub $copies 1) 2) -}}
+{{- if gt (int (.rollingUpdate).maxUnavailable) $most -}}
+{{- fail (printf "updateStrategy.rollingUpdate.maxUnavailable would stop the majority of %d copies (cluster.replicas): set %d at most" $copies $most) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* Kubernetes refuses that, too, but does not say which value it was. */}}
+{{- define "carillon.checks.sameVolumes" -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "carillon.fullname" .) -}}
+{{- $persistent := not (empty .spec.volumeClaimTemplates) -}}
+{{- if ne $persistent (not (empty (include "carillon.persistent" $))) -}}
+{{- fail (printf "persistence.enabled is %t for the nodes that run, and no upgrade can change that: keep it, or install another release" $persistent) -}}
+{{- end -}}
 {{- end -}}
 {{- end }}
 

@@ -4,19 +4,6 @@
 {{- default $full .Values.fullnameOverride | trunc 45 | trimSuffix "-" -}}
 {{- end }}
 
-{{/* What never changes, so that selectors may use it. */}}
-{{- define "carillon.selector" -}}
-app.kubernetes.io/name: {{ .Chart.Name }}
-app.kubernetes.io/instance: {{ .Release.Name }}
-{{- end }}
-
-{{- define "carillon.labels" -}}
-{{ include "carillon.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
-{{- end }}
-
 {{/* A digest wins over the tag; a repository that names its registry over global.imageRegistry. */}}
 {{- define "carillon.image" -}}
 {{- $image := .Values.image.repository -}}
@@ -41,7 +28,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
 {{- with uniq $names -}}
 imagePullSecrets:
 {{- range . }}
-  - name: {{ . }}
+  - name: {{ . | quote }}
 {{- end }}
 {{- end -}}
 {{- end }}

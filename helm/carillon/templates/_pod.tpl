@@ -33,7 +33,10 @@
 
 {{/* What the pod may do; the values win, and null takes a line away. */}}
 {{- define "carillon.podSecurity" -}}
-{{- $context := dict "runAsNonRoot" true "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001 "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") -}}
+{{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") -}}
+{{- if ne (toString .Values.fixedUserId) "false" -}}
+{{- $_ := merge $context (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) -}}
+{{- end -}}
 {{- with .Values.sysctls -}}
 {{- $_ := set $context "sysctls" . -}}
 {{- end -}}
@@ -55,6 +58,22 @@
 {{- toYaml $rest -}}
 {{- end }}
 
+{{/* Sidecars are init containers that go on running: they are there before the node starts, and until it has stopped. */}}
+{{- define "carillon.initContainers" -}}
+{{- $containers := .Values.initContainers | default list -}}
+{{- range .Values.sidecars -}}
+{{- $containers = append $containers (set (deepCopy .) "restartPolicy" "Always") -}}
+{{- end -}}
+{{- with $containers }}{{ toYaml . }}{{ end -}}
+{{- end }}
+
+{{/* True if data outlives a pod. Values that are reused from an earlier chart don't say. */}}
+{{- define "carillon.persistent" -}}
+{{- if ne (toString .Values.persistence.enabled) "false" -}}
+true
+{{- end -}}
+{{- end }}
+
 {{/* What is in /etc/carillon. */}}
 {{- define "carillon.files" -}}
 - configMap:
@@ -63,32 +82,32 @@
       - {key: carillon.yaml, path: carillon.yaml}
 {{- if include "carillon.usesTls" . }}
 - secret:
-    name: {{ include "carillon.tlsSecret" . }}
+    name: {{ include "carillon.tlsSecret" . | quote }}
     items:
       - {key: tls.crt, path: tls/tls.crt}
       - {key: tls.key, path: tls/tls.key}
 {{- if ne .Values.tls.clientAuth "none" }}
 - secret:
-    name: {{ .Values.tls.clientCaSecretName }}
+    name: {{ .Values.tls.clientCaSecretName | quote }}
     items:
       - {key: ca.crt, path: clients/ca.crt}
 {{- end }}
 {{- end }}
 {{- with .Values.access.usersSecretName }}
 - secret:
-    name: {{ . }}
+    name: {{ . | quote }}
     items:
       - {key: users, path: access/users}
 {{- end }}
 {{- with .Values.access.aclSecretName }}
 - secret:
-    name: {{ . }}
+    name: {{ . | quote }}
     items:
       - {key: acl.yaml, path: access/acl.yaml}
 {{- end }}
 {{- with include "carillon.nodeTlsSecret" . }}
 - secret:
-    name: {{ . }}
+    name: {{ . | quote }}
     items:
       - {key: tls.crt, path: nodes/tls.crt}
       - {key: tls.key, path: nodes/tls.key}
@@ -123,12 +142,19 @@ affinity:
           labelSelector:
             matchLabels: {{- include "carillon.selector" . | nindent 14 }}
 {{- end }}
-{{- with .Values.topologyKey }}
+{{- if .Values.topologySpreadConstraints }}
 topologySpreadConstraints:
-  - topologyKey: {{ . }}
+  {{- $nodes := dict "matchLabels" (include "carillon.selector" . | fromYaml) }}
+  {{- range .Values.topologySpreadConstraints }}
+  {{- /* Without a selector Kubernetes would count no pod at all. */}}
+  - {{ hasKey . "labelSelector" | ternary . (set (deepCopy .) "labelSelector" $nodes) | toJson }}
+  {{- end }}
+{{- else if .Values.topologyKey }}
+topologySpreadConstraints:
+  - topologyKey: {{ .Values.topologyKey | quote }}
     maxSkew: 1
     whenUnsatisfiable: ScheduleAnyway
     labelSelector:
-      matchLabels: {{- include "carillon.selector" $ | nindent 8 }}
+      matchLabels: {{- include "carillon.selector" . | nindent 8 }}
 {{- end }}
 {{- end }}

@@ -6,13 +6,14 @@
 {{/*
 All listeners that others than the pod itself can reach, those of `config` included, as the pod, its services
 and its network policy have to know them:
+  listener                        its name in the configuration
   name, protocol, containerPort   of the pod
   port, nodePort                  of the service
   internal                        true if not for clients outside the cluster
 */}}
 {{- define "carillon.ports" -}}
 {{- $ports := list -}}
-{{- $names := list "http" "members" "messages" "admin" -}}
+{{- $names := concat (list "http" "members" "messages" "admin") (include "carillon.adminPorts" . | fromYaml | keys) -}}
 {{- $encrypted := false -}}
 {{- range $name, $listener := (include "carillon.config" . | fromYaml).listeners -}}
 {{- $type := default (eq $name "websocket" | ternary "ws" "mqtt") $listener.type -}}
@@ -25,16 +26,17 @@ and its network policy have to know them:
 {{- $short = has $short $names | ternary (printf "port-%d" $port) $short -}}
 {{- $names = append $names $short -}}
 {{- $ports = append $ports (dict
+    "listener" $name
     "name" $short
     "protocol" (hasPrefix "mqttsn" $type | ternary "UDP" "TCP")
     "containerPort" $port
     "port" (default $port $values.port | int)
-    "nodePort" (default 0 $values.nodePort | int)
+    "nodePort" (get ($.Values.service.nodePorts | default dict) $name | default $values.nodePort | default 0 | int)
     "standard" (has $name (list "mqtt" "ws"))) -}}
 {{- end -}}
 {{- end -}}
 {{- /* Nobody asked for the two standard ones: once there is TLS they are not for the world. */ -}}
-{{- $hides := and $encrypted (ne .Values.service.type "ClusterIP") (not .Values.service.publishPlaintext) -}}
+{{- $hides := and $encrypted (include "carillon.service.external" . | empty | not) (not .Values.service.publishPlaintext) -}}
 {{- range $ports -}}
 {{- $_ := set . "internal" (and $hides .standard) -}}
 {{- end -}}
@@ -48,11 +50,46 @@ and its network policy have to know them:
 {{- end -}}
 {{- end }}
 
-{{/* The port of the admin API, or nothing if only the pod itself gets there. */}}
-{{- define "carillon.adminPort" -}}
-{{- with .Values.config.admin -}}
-{{- if and .bind (ne (toString .enabled) "false") -}}
-{{- include "carillon.reachablePort" .bind -}}
+{{/* The ports of the admin API and of the console by their names; without those that only the pod itself gets to. */}}
+{{- define "carillon.adminPorts" -}}
+{{- $admin := .Values.config.admin | default dict -}}
+{{- range $name, $part := dict "admin" $admin "console" ($admin.http | default dict) -}}
+{{- if and $part.bind (ne (toString $admin.enabled) "false") (ne (toString $part.enabled) "false") -}}
+{{- with include "carillon.reachablePort" $part.bind }}
+{{ $name }}: {{ . }}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/*
+service.extraPorts with what they leave out, and
+  own   the name of the node's port that it leads to; empty for another container's
+*/}}
+{{- define "carillon.extraPorts" -}}
+{{- $node := include "carillon.ports" . | fromYamlArray -}}
+{{- range $name, $port := merge (dict "http" 9464 "members" 5701 "messages" 7701) (include "carillon.adminPorts" . | fromYaml) -}}
+{{- $node = append $node (dict "name" $name "containerPort" $port "protocol" "TCP") -}}
+{{- end -}}
+{{- $ports := list -}}
+{{- range .Values.service.extraPorts -}}
+{{- $port := merge (deepCopy .) (dict "protocol" "TCP" "targetPort" .port "own" "") -}}
+{{- range $node -}}
+{{- if and (eq .protocol $port.protocol) (has (toString $port.targetPort) (list .name (toString .containerPort))) -}}
+{{- $_ := set $port "own" .name -}}
+{{- end -}}
+{{- end -}}
+{{- $ports = append $ports $port -}}
+{{- end -}}
+{{- toYaml $ports -}}
+{{- end }}
+
+{{/* The port of the listener ws, as in carillon.ports, and its path; empty if nobody reaches one. */}}
+{{- define "carillon.webSocket" -}}
+{{- $listener := dig "listeners" "ws" dict (include "carillon.config" . | fromYaml) -}}
+{{- range include "carillon.ports" . | fromYamlArray -}}
+{{- if and (eq .listener "ws") (eq (toString $listener.type) "ws") -}}
+{{- set . "path" (default "/mqtt" $listener.path) | toYaml -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

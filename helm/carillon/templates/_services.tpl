@@ -5,15 +5,28 @@
   {{- end }}
 {{- end }}
 
+{{/* True if clients outside the cluster reach the services. */}}
+{{- define "carillon.service.external" -}}
+{{- if or (ne .Values.service.type "ClusterIP") .Values.service.externalIPs -}}
+true
+{{- end -}}
+{{- end }}
+
 {{/* From where, and to which pods. */}}
 {{- define "carillon.service.reach" }}
   {{- with .Values.service }}
   type: {{ .type }}
-  {{- if ne .type "ClusterIP" }}
+  {{- if include "carillon.service.external" $ }}
   externalTrafficPolicy: {{ .externalTrafficPolicy }}
   {{- end }}
+  {{- with .externalIPs }}
+  externalIPs: {{- toYaml . | nindent 4 }}
+  {{- end }}
+  {{- if and .loadBalancerIP (eq .type "LoadBalancer") }}
+  loadBalancerIP: {{ .loadBalancerIP | quote }}
+  {{- end }}
   {{- with .loadBalancerClass }}
-  loadBalancerClass: {{ . }}
+  loadBalancerClass: {{ . | quote }}
   {{- end }}
   {{- with .loadBalancerSourceRanges }}
   loadBalancerSourceRanges: {{- toYaml . | nindent 4 }}
@@ -34,10 +47,13 @@
 
 {{- define "carillon.service.ports" -}}
 {{- range .ports }}
-- name: {{ .name }}
+- name: {{ .name | quote }}
   port: {{ .port }}
   protocol: {{ .protocol }}
-  targetPort: {{ .name }}
+  targetPort: {{ .targetPort | default .name | toJson }}
+  {{- with .appProtocol }}
+  appProtocol: {{ . | quote }}
+  {{- end }}
   {{- if and .nodePort (ne $.type "ClusterIP") }}
   nodePort: {{ .nodePort }}
   {{- end }}

@@ -11,15 +11,32 @@
 {{- with .Values.networkPolicy }}
 {{- if and (not .enabled) (or .clientsFrom .metricsFrom .adminFrom) }}
 - networkPolicy: it is not enabled
-{{- else if and .adminFrom (not (include "carillon.adminPort" $)) }}
-- networkPolicy.adminFrom: only the pod itself reaches the admin API; set config.admin.bind
+{{- else if and .adminFrom (not (include "carillon.adminPorts" $)) }}
+- networkPolicy.adminFrom: only the pod itself reaches the admin API; set config.admin.bind or config.admin.http.bind
 {{- end }}
 {{- end }}
 {{- if and .Values.serviceAccount.name .Values.serviceAccount.annotations }}
 - serviceAccount.annotations: {{ .Values.serviceAccount.name }} is not made by this chart
 {{- end }}
-{{- if and (eq .Values.service.type "ClusterIP") (ne .Values.service.externalTrafficPolicy "Cluster") }}
+{{- if and (not (include "carillon.service.external" .)) (ne .Values.service.externalTrafficPolicy "Cluster") }}
 - service.externalTrafficPolicy: service.type is ClusterIP
+{{- end }}
+{{- if and .Values.service.loadBalancerIP (ne .Values.service.type "LoadBalancer") }}
+- service.loadBalancerIP: service.type is {{ .Values.service.type }}
+{{- end }}
+{{- $published := list }}
+{{- range include "carillon.ports" . | fromYamlArray }}
+{{- if not .internal }}{{ $published = append $published .listener }}{{ end }}
+{{- end }}
+{{- range $name, $_ := .Values.service.nodePorts }}
+{{- if eq $.Values.service.type "ClusterIP" }}
+- service.nodePorts.{{ $name }}: service.type is ClusterIP
+{{- else if not (has $name $published) }}
+- service.nodePorts.{{ $name }}: that listener is not enabled, or for clients inside the cluster only
+{{- end }}
+{{- end }}
+{{- if and .Values.persistence.storageClassName (not (include "carillon.persistent" .)) }}
+- persistence.storageClassName: persistence.enabled is false
 {{- end }}
 {{- if hasKey (.Values.config.cluster | default dict) "founders" }}
 - config.cluster.founders: they are the first replicaCount pods

@@ -5,11 +5,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ $name }}
-  labels:
-    {{- include "carillon.labels" $ | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  labels: {{- include "carillon.labelsWith" (list $ .labels) | nindent 4 }}
 spec:
   # Nodes that are not ready are seen, too.
   selector:
@@ -34,11 +30,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ $name }}-{{ base $path | trimSuffix ".yaml" }}
-  labels:
-    {{- include "carillon.labels" $ | nindent 4 }}
-    {{- with $.Values.metrics.prometheusRule.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  labels: {{- include "carillon.labelsWith" (list $ $.Values.metrics.prometheusRule.labels) | nindent 4 }}
 spec:
   {{- $.Files.Get $path | nindent 2 }}
 {{- end }}
@@ -52,11 +44,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-dashboard-{{ base $path | trimSuffix ".json" }}
-  labels:
-    {{- include "carillon.labels" $ | nindent 4 }}
-    {{- with $.Values.metrics.dashboards.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  labels: {{- include "carillon.labelsWith" (list $ $.Values.metrics.dashboards.labels) | nindent 4 }}
   {{- with $.Values.metrics.dashboards.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}

@@ -20,6 +20,12 @@ spec:
         {{- range include "carillon.ports" . | fromYamlArray }}
         - {port: {{ .name }}, protocol: {{ .protocol }}}
         {{- end }}
+        {{- /* The node's own ports keep their rules, by whichever service they are reached. */}}
+        {{- range include "carillon.extraPorts" . | fromYamlArray }}
+        {{- if not .own }}
+        - {port: {{ toJson .targetPort }}, protocol: {{ .protocol }}}
+        {{- end }}
+        {{- end }}
       {{- with .Values.networkPolicy.clientsFrom }}
       from:
         {{- toYaml . | nindent 8 }}
@@ -32,10 +38,12 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- include "carillon.testPod" $ | nindent 8 }}
       {{- end }}
-    {{- if include "carillon.adminPort" . }}
+    {{- with include "carillon.adminPorts" . | fromYaml }}
     - ports:
-        - port: admin
-      {{- with .Values.networkPolicy.adminFrom }}
+        {{- range $name, $_ := . }}
+        - port: {{ $name }}
+        {{- end }}
+      {{- with $.Values.networkPolicy.adminFrom }}
       from: {{- toYaml . | nindent 8 }}
       {{- end }}
     {{- end }}
@@ -45,5 +53,5 @@ spec:
 - podSelector:
     matchLabels:
       app.kubernetes.io/name: {{ .Chart.Name }}-test
-      app.kubernetes.io/instance: {{ .Release.Name }}
+      app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}

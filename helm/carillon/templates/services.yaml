@@ -2,7 +2,9 @@
 {{- $tcp := list -}}
 {{- $udp := list -}}
 {{- $internal := list -}}
-{{- range include "carillon.ports" . | fromYamlArray -}}
+{{- range concat (include "carillon.ports" . | fromYamlArray) (include "carillon.extraPorts" . | fromYamlArray) -}}
+{{- /* Some gateways pass WebSocket on only to a port that says so. */ -}}
+{{- if and ($.Values.httpRoute).enabled (eq (toString .listener) "ws") }}{{ $_ := set . "appProtocol" "kubernetes.io/ws" }}{{ end -}}
 {{- if .internal }}{{ $internal = append $internal . }}
 {{- else if eq .protocol "UDP" }}{{ $udp = append $udp . }}
 {{- else }}{{ $tcp = append $tcp . }}
@@ -54,9 +56,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "carillon.fullname" . }}-nodes
-  labels:
-    {{- include "carillon.labels" . | nindent 4 }}
-    app.kubernetes.io/component: nodes
+  labels: {{- include "carillon.labelsWith" (list . (dict "app.kubernetes.io/component" "nodes")) | nindent 4 }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -66,6 +66,6 @@ spec:
     - {name: members, port: 5701, targetPort: members}
     - {name: messages, port: 7701, targetPort: messages}
     - {name: http, port: 9464, targetPort: http}
-    {{- with include "carillon.adminPort" . }}
-    - {name: admin, port: {{ . }}, targetPort: admin}
+    {{- range $name, $port := include "carillon.adminPorts" . | fromYaml }}
+    - {name: {{ $name }}, port: {{ $port }}, targetPort: {{ $name }}}
     {{- end }}

@@ -11,18 +11,24 @@ spec:
   podManagementPolicy: Parallel
   # An update goes on to the next node when the last one is ready, which is when its copies are in sync.
   minReadySeconds: {{ .Values.minReadySeconds }}
+  {{- with .Values.updateStrategy }}
+  updateStrategy:
+    {{- toYaml . | nindent 4 }}
+    {{- if eq (toString .type) "OnDelete" }}
+    # Takes away what Kubernetes has filled in for a rolling update, which it would refuse now.
+    rollingUpdate: null
+    {{- end }}
+  {{- end }}
+  {{- if include "carillon.persistent" . }}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: {{ .Values.persistence.whenDeleted }}
     whenScaled: {{ .Values.persistence.whenScaled }}
+  {{- end }}
   selector:
     matchLabels: {{- include "carillon.selector" . | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "carillon.selector" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+      labels: {{- include "carillon.podLabels" . | nindent 8 }}
       annotations:
         # Nodes read their configuration when they start.
         checksum/config: {{ include "carillon.config" . | sha256sum }}
@@ -37,18 +43,18 @@ spec:
       {{- . | nindent 6 }}
       {{- end }}
       {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . }}
+      priorityClassName: {{ . | quote }}
       {{- end }}
       # Longer than the node takes to stop, or its clients and shards would be dropped.
       terminationGracePeriodSeconds: {{ add .Values.preStopSeconds .Values.shutdownTimeoutSeconds 5 }}
       securityContext: {{- include "carillon.podSecurity" . | nindent 8 }}
       {{- include "carillon.placement" . | trim | nindent 6 }}
-      {{- with .Values.initContainers }}
-      initContainers: {{- toYaml . | nindent 8 }}
+      {{- with include "carillon.initContainers" . }}
+      initContainers: {{- . | nindent 8 }}
       {{- end }}
       containers:
         - name: carillon
-          image: {{ include "carillon.image" . }}
+          image: {{ include "carillon.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           securityContext: {{- include "carillon.containerSecurity" . | nindent 12 }}
           env: {{- include "carillon.env" . | nindent 12 }}
@@ -61,9 +67,9 @@ spec:
               containerPort: {{ .containerPort }}
               protocol: {{ .protocol }}
             {{- end }}
-            {{- with include "carillon.adminPort" . }}
-            - name: admin
-              containerPort: {{ . }}
+            {{- range $name, $port := include "carillon.adminPorts" . | fromYaml }}
+            - name: {{ $name }}
+              containerPort: {{ $port }}
             {{- end }}
             - name: http
               containerPort: 9464
@@ -71,21 +77,7 @@ spec:
               containerPort: 5701
             - name: messages
               containerPort: 7701
-          startupProbe:
-            httpGet: {path: /health/live, port: http}
-            periodSeconds: 5
-            timeoutSeconds: 5
-            failureThreshold: {{ ceil (divf .Values.startupSeconds 5) }}
-          livenessProbe:
-            httpGet: {path: /health/live, port: http}
-            periodSeconds: 10
-            timeoutSeconds: 5
-            failureThreshold: 6
-          readinessProbe:
-            httpGet: {path: /health/ready, port: http}
-            periodSeconds: 5
-            timeoutSeconds: 5
-            failureThreshold: 2
+          {{- include "carillon.probes" . | nindent 10 }}
           {{- if .Values.preStopSeconds }}
           lifecycle:
             preStop:
@@ -115,12 +107,19 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
+        {{- if not (include "carillon.persistent" .) }}
+        - name: data
+          emptyDir:
+            sizeLimit: {{ .Values.persistence.size }}
+        {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+  {{- if include "carillon.persistent" . }}
   volumeClaimTemplates:
     - metadata:
         name: data
+        # Without commonLabels: no upgrade may change this template.
         labels: {{- include "carillon.selector" . | nindent 10 }}
         {{- with .Values.persistence.annotations }}
         annotations: {{- toYaml . | nindent 10 }}
@@ -128,8 +127,9 @@ spec:
       spec:
         accessModes: {{- toYaml .Values.persistence.accessModes | nindent 10 }}
         {{- with .Values.persistence.storageClassName }}
-        storageClassName: {{ . }}
+        storageClassName: {{ . | quote }}
         {{- end }}
         resources:
           requests:
             storage: {{ .Values.persistence.size }}
+  {{- end }}

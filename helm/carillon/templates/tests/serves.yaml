@@ -5,7 +5,10 @@ metadata:
   name: {{ include "carillon.fullname" . }}-test
   labels:
     app.kubernetes.io/name: {{ .Chart.Name }}-test
-    app.kubernetes.io/instance: {{ .Release.Name }}
+    app.kubernetes.io/instance: {{ .Release.Name | quote }}
+    {{- with .Values.commonLabels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
@@ -25,7 +28,7 @@ spec:
   securityContext: {{- include "carillon.podSecurity" . | nindent 4 }}
   containers:
     - name: test
-      image: {{ include "carillon.image" . }}
+      image: {{ include "carillon.image" . | quote }}
       imagePullPolicy: {{ .Values.image.pullPolicy }}
       securityContext: {{- include "carillon.containerSecurity" . | nindent 8 }}
       command:

@@ -35,6 +35,11 @@ record Chart(List<JsonObject> objects) {
         return renderFrom(FOLDER, values);
     }
 
+    /** Renders it with one of the examples in its folder {@code ci}. */
+    static Chart example(String name) {
+        return render(FOLDER.resolve("ci/" + name + ".yaml"));
+    }
+
     /** Renders the chart of another folder. */
     static Chart renderFrom(Path folder, Path... values) {
         TemplateCommand command =

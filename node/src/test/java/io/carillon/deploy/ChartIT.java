@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,12 +36,16 @@ final class ChartIT {
 
     @TempDir Path folder;
 
-    /** The examples in the chart's folder {@code ci}, and no values at all. */
-    static Stream<List<Path>> examples() throws IOException {
-        try (Stream<Path> files = Files.list(Chart.FOLDER.resolve("ci"))) {
-            return Stream.concat(
-                    Stream.of(List.<Path>of()), files.sorted().toList().stream().map(List::of));
+    /** No values at all, the examples in the chart's folder {@code ci}, and its presets. */
+    static List<List<Path>> examples() throws IOException {
+        List<List<Path>> examples = new ArrayList<>();
+        examples.add(List.of());
+        for (String folder : List.of("ci", "presets")) {
+            try (Stream<Path> files = Files.list(Chart.FOLDER.resolve(folder))) {
+                files.sorted().forEach(file -> examples.add(List.of(file)));
+            }
         }
+        return examples;
     }
 
     @ParameterizedTest
@@ -135,6 +140,7 @@ final class ChartIT {
                     {service: {type: NodePort}, listeners: {wss: {enabled: true}}, tls: {secretName: t}} | wss
                     {service: {type: NodePort, publishPlaintext: true}, listeners: {wss: {enabled: true}}, tls: {secretName: t}} | mqtt ws wss
                     {service: {type: LoadBalancer}, config: {listeners: {own: {type: mqtts, bind: "0.0.0.0:99"}}}} | own
+                    {service: {externalIPs: [192.0.2.1]}, listeners: {mqtts: {enabled: true}}, tls: {secretName: t}} | mqtts
                     """)
     void publishesPlaintextOnlyWithoutTls(String values, String ports) throws IOException {
         V1Service service = Chart.render(file(values)).get(V1Service.class, "carillon");
@@ -171,6 +177,13 @@ final class ChartIT {
                     {config: {cluster: {founders: a}}} | - config.cluster.founders: they are
                     {global: {storageClass: fast}} | - global.storageClass: volumes can't
                     {networkPolicy: {enabled: false, clientsFrom: [{podSelector: {}}]}} | - networkPolicy: it is not enabled
+                    {networkPolicy: {adminFrom: [{podSelector: {}}]}} | set config.admin.bind or config.admin.http.bind
+                    {service: {loadBalancerIP: 192.0.2.1}} | - service.loadBalancerIP: service.type is ClusterIP
+                    {service: {nodePorts: {mqtt: 31883}}} | - service.nodePorts.mqtt: service.type is ClusterIP
+                    {service: {type: NodePort, nodePorts: {mqtts: 31883}}} | - service.nodePorts.mqtts: that listener is not enabled
+                    {persistence: {enabled: false}} | a node's data goes with its pod
+                    {persistence: {enabled: false, storageClassName: fast}} | - persistence.storageClassName: persistence.enabled is false
+                    {updateStrategy: {type: OnDelete}} | until you delete its pod
                     """)
     void tellsWhatHasNoEffect(String values, String note) throws IOException {
         assertFalse(Chart.notes().contains(note));
@@ -210,6 +223,21 @@ final class ChartIT {
                     tls: {clientAuth: required} | needs tls.clientCaSecretName
                     nodeTls: {certManager: {enabled: true}} | nodeTls.certManager needs issuerRef.name
                     autoscaling: {enabled: true, maxReplicas: 2} | is less than replicaCount, 3
+                    commonLabels: {app.kubernetes.io/name: mqtt} | commonLabels can't have app.kubernetes.io/name
+                    commonLabels: {team: two words} | /commonLabels/team': 'two words' does not match pattern
+                    service: {loadBalancerIP: mqtt.example.org} | /loadBalancerIP': 'mqtt.example.org' does not match pattern
+                    service: {nodePorts: {mqqt: 31883}} | service.nodePorts.mqqt: no such listener can be reached; there are mqtt, ws
+                    service: {extraPorts: [{name: rest}]} | missing property 'port'
+                    service: {extraPorts: [{name: ws, port: 80}]} | the name ws is taken by ws
+                    service: {extraPorts: [{name: rest, port: 1883, targetPort: 80}]} | TCP port 1883 is taken by mqtt; give rest another one
+                    service: {extraPorts: [{name: peers, port: 7701}]} | peers leads to the port messages, where anybody could pass for a node
+                    config: {admin: {http: {bind: "0.0.0.0:0"}}} | config.admin.http.bind has port 0
+                    {ingress: {enabled: true}, listeners: {ws: {enabled: false}}} | ingress leads to the listener ws, which is not there
+                    httpRoute: {enabled: true} | httpRoute needs parentRefs
+                    updateStrategy: {type: OnDelete, rollingUpdate: {partition: 1}} | does not go with the type OnDelete
+                    updateStrategy: {rollingUpdate: {maxUnavailable: 2}} | would stop the majority of 3 copies (cluster.replicas): set 1 at most
+                    livenessProbe: {periodSecond: 1} | additional properties 'periodSecond' not allowed
+                    sidecars: [{name: proxy}] | missing property 'image'
                     """)
     void mistakesAreNamed(String values, String message) throws IOException {
         Path file = file(values);

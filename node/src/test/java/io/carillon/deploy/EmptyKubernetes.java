@@ -123,6 +123,25 @@ final class EmptyKubernetes implements AutoCloseable {
         answers.put(SECRETS + "/" + name, secret(name, labels, data));
     }
 
+    /** The chart's StatefulSet is there, with three nodes and a claim for each. */
+    void hasNodesWithVolumes() {
+        answers.put(
+                "/apis/apps/v1/namespaces/" + Chart.NAMESPACE + "/statefulsets/carillon",
+                Map.of(
+                        "kind",
+                        "StatefulSet",
+                        "apiVersion",
+                        "apps/v1",
+                        "metadata",
+                        metadata("carillon", Map.of("app.kubernetes.io/managed-by", "Helm")),
+                        "spec",
+                        Map.of(
+                                "replicas",
+                                3,
+                                "volumeClaimTemplates",
+                                List.of(Map.of("metadata", Map.of("name", "data"))))));
+    }
+
     private static Object secret(
             String name, Map<String, String> labels, Map<String, String> data) {
         return Map.of(
@@ -131,21 +150,25 @@ final class EmptyKubernetes implements AutoCloseable {
                 "apiVersion",
                 "v1",
                 "metadata",
-                Map.of(
-                        "name",
-                        name,
-                        "namespace",
-                        Chart.NAMESPACE,
-                        "labels",
-                        labels,
-                        "annotations",
-                        Map.of(
-                                "meta.helm.sh/release-name",
-                                "carillon",
-                                "meta.helm.sh/release-namespace",
-                                Chart.NAMESPACE)),
+                metadata(name, labels),
                 "data",
                 data);
+    }
+
+    private static Object metadata(String name, Map<String, String> labels) {
+        return Map.of(
+                "name",
+                name,
+                "namespace",
+                Chart.NAMESPACE,
+                "labels",
+                labels,
+                "annotations",
+                Map.of(
+                        "meta.helm.sh/release-name",
+                        "carillon",
+                        "meta.helm.sh/release-namespace",
+                        Chart.NAMESPACE));
     }
 
     /** How Helm finds it. */

@@ -3,6 +3,7 @@ package io.carillon.deploy;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.fabric8.certmanager.api.model.v1.Certificate;
+import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import io.kubernetes.client.openapi.JSON;
@@ -23,9 +24,14 @@ final class Kinds {
 
     private static final Map<String, Class<?>> OF_OPERATORS =
             Map.of(
-                    "cert-manager.io/v1 Certificate", Certificate.class,
-                    "monitoring.coreos.com/v1 ServiceMonitor", ServiceMonitor.class,
-                    "monitoring.coreos.com/v1 PrometheusRule", PrometheusRule.class);
+                    "cert-manager.io/v1 Certificate",
+                    Certificate.class,
+                    "gateway.networking.k8s.io/v1 HTTPRoute",
+                    HTTPRoute.class,
+                    "monitoring.coreos.com/v1 ServiceMonitor",
+                    ServiceMonitor.class,
+                    "monitoring.coreos.com/v1 PrometheusRule",
+                    PrometheusRule.class);
 
     /** Refuses properties that a class does not have, which the classes would collect. */
     private static final JsonMapper STRICT =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.listener.ListenerConfig;
+import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.HttpKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.schema.BindAddress;
@@ -51,6 +52,11 @@ final class NodePodIT {
         reached.add(port(config.get(HttpKeys.BIND), "TCP"));
         reached.add(port(config.addresses().bind(), "TCP"));
         reached.add(port(config.addresses().peerBind(), "TCP"));
+        Stream.concat(
+                        Stream.of(config.admin().bind()),
+                        config.admin().http().map(AdminHttpConfig::bind).stream())
+                .filter(address -> !address.isLoopback())
+                .forEach(address -> reached.add(port(address, "TCP")));
         Map<String, String> ports = new TreeMap<>();
         for (V1ContainerPort port : container.getPorts()) {
             String protocol = Optional.ofNullable(port.getProtocol()).orElse("TCP");
@@ -66,6 +72,11 @@ final class NodePodIT {
                         container.getLivenessProbe(),
                         container.getReadinessProbe())) {
             assertEquals(new IntOrString("http"), probe.getHttpGet().getPort());
+        }
+        for (V1Container other : pod.spec().getContainers().stream().skip(1).toList()) {
+            for (V1ContainerPort port : other.getPorts()) {
+                ports.put(port.getContainerPort().toString(), port.getContainerPort() + " TCP");
+            }
         }
         assertEquals(ports, servicePorts(chart));
         for (V1NetworkPolicy policy : chart.all(V1NetworkPolicy.class)) {
@@ -84,18 +95,18 @@ final class NodePodIT {
         return address.port() + " " + protocol;
     }
 
-    /** Those that some service leads to, by the names that it has for them. */
+    /** Those that some service leads to, by the names or numbers that it has for them. */
     private static Map<String, String> servicePorts(Chart chart) {
-        Map<String, Integer> container = new HashMap<>();
+        Map<String, String> container = new HashMap<>();
         for (V1ContainerPort port : NodePod.of(chart).container().getPorts()) {
-            container.put(port.getName(), port.getContainerPort());
+            container.put(port.getName(), port.getContainerPort().toString());
         }
         Map<String, String> ports = new TreeMap<>();
         for (V1Service service : chart.all(V1Service.class)) {
             for (V1ServicePort port : service.getSpec().getPorts()) {
-                String target = port.getTargetPort().getStrValue();
+                String target = port.getTargetPort().toString();
                 String protocol = Optional.ofNullable(port.getProtocol()).orElse("TCP");
-                ports.put(target, container.get(target) + " " + protocol);
+                ports.put(target, container.getOrDefault(target, target) + " " + protocol);
             }
         }
         return ports;
@@ -104,7 +115,7 @@ final class NodePodIT {
     private static Set<String> allowedPorts(V1NetworkPolicy policy) {
         return policy.getSpec().getIngress().stream()
                 .flatMap(rule -> rule.getPorts().stream())
-                .map(port -> port.getPort().getStrValue())
+                .map(port -> port.getPort().toString())
                 .collect(toCollection(TreeSet::new));
     }
 
