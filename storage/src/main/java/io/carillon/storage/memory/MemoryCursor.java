@@ -8,16 +8,18 @@ import java.util.NoSuchElementException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A cursor over a map that nobody writes to any more. */
+/** A cursor over a map that nobody writes to while it is open. */
 final class MemoryCursor implements Cursor {
     private final NavigableMap<byte[], byte[]> map;
     private final BooleanSupplier storeClosed;
+    private final Runnable release;
     private Map.@Nullable Entry<byte[], byte[]> entry;
     private boolean closed;
 
-    MemoryCursor(NavigableMap<byte[], byte[]> map, BooleanSupplier storeClosed) {
+    MemoryCursor(NavigableMap<byte[], byte[]> map, BooleanSupplier storeClosed, Runnable release) {
         this.map = map;
         this.storeClosed = storeClosed;
+        this.release = release;
     }
 
     @Override
@@ -52,6 +54,9 @@ final class MemoryCursor implements Cursor {
 
     @Override
     public void close() {
+        if (!closed) {
+            release.run();
+        }
         closed = true;
         entry = null;
     }

@@ -10,12 +10,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A store in memory that keeps apart what is written and what is synced, so that a test can crash
- * it, fail it and hold its syncs. A cursor makes the next write to its space copy the keys: meant
- * for tests of some hundred thousand keys, not for production.
+ * it, fail it and hold its syncs. An open cursor makes the next write to its space copy the keys:
+ * meant for tests of some hundred thousand keys, not for production.
  */
 public final class MemoryStore implements Store {
     private final Map<Space, SpaceMap> written = new HashMap<>();
@@ -46,7 +47,12 @@ public final class MemoryStore implements Store {
     @Override
     public synchronized Cursor cursor(Space space) {
         checkOpen();
-        return new MemoryCursor(map(space).snapshot(), () -> closed);
+        NavigableMap<byte[], byte[]> snapshot = map(space).snapshot();
+        return new MemoryCursor(snapshot, () -> closed, () -> release(space, snapshot));
+    }
+
+    private synchronized void release(Space space, NavigableMap<byte[], byte[]> snapshot) {
+        map(space).release(snapshot);
     }
 
     @Override
