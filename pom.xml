@@ -17,12 +17,13 @@
     </license>
   </licenses>
 
-  <!-- The arrows: benchmarks -> node -> cluster -> storage, and node -> api-grpc. -->
+  <!-- The arrows: benchmarks and node/embedded -> node -> cluster -> storage, and node -> api-grpc. -->
   <modules>
     <module>storage</module>
     <module>cluster</module>
     <module>api-grpc</module>
     <module>node</module>
+    <module>node/embedded</module>
     <module>benchmarks</module>
   </modules>
 
@@ -521,6 +522,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.1.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.cyclonedx</groupId>

@@ -164,7 +164,7 @@ record AdminApi(
                         effective.toYaml(),
                         this::reload,
                         new Backups(
-                                core.store(),
+                                core.disk().orElseThrow(),
                                 config().backupDir(),
                                 name(),
                                 Version.TEXT,

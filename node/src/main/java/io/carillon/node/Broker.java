@@ -11,7 +11,6 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
-import io.carillon.config.node.StorageKeys;
 import io.carillon.config.node.SysKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.GuardedClock;
@@ -41,6 +40,8 @@ import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.SysPublisher;
 import io.carillon.node.telemetry.Telemetry;
 import io.carillon.sink.SinkStatus;
+import io.carillon.storage.Store;
+import io.carillon.storage.rocks.RocksStore;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -75,15 +76,18 @@ public final class Broker implements AutoCloseable {
     private CompletableFuture<Void> serving = new CompletableFuture<>();
     private CompletableFuture<String> over = new CompletableFuture<>();
 
-    private Broker(EffectiveConfig effective, LongSupplier logLinesLost) throws StartException {
+    private Broker(EffectiveConfig effective, Supplier<Store> store, LongSupplier logLinesLost)
+            throws StartException {
         this.effective = effective;
         this.config = effective.config();
+        config.notes().forEach(note -> LOG.info("{}", note));
+        config.warnings().forEach(warning -> LOG.warn("{}", warning));
         try {
-            this.listeners = wire(logLinesLost);
+            this.listeners = wire(parts.add("store", store.get()), logLinesLost);
         } catch (ListenException e) {
             parts.close();
             throw new StartException(Objects.toString(e.getMessage()));
-        } catch (StartException | RuntimeException e) {
+        } catch (StartException | RuntimeException | LinkageError e) {
             parts.close();
             throw e;
         }
@@ -105,15 +109,29 @@ public final class Broker implements AutoCloseable {
      * @param logLinesLost how many lines the log has left out
      */
     static Broker start(EffectiveConfig config, LongSupplier logLinesLost) throws StartException {
-        config.config().notes().forEach(note -> LOG.info("{}", note));
-        config.config().warnings().forEach(warning -> LOG.warn("{}", warning));
-        return new Broker(config, logLinesLost);
+        return new Broker(config, () -> Core.storeOnDisk(config.config()), logLinesLost);
     }
 
-    private Listeners wire(LongSupplier logLinesLost) throws ListenException, StartException {
+    /**
+     * Starts a standalone node that writes no file and leaves the memory of its process alone. What
+     * it stores ends with it.
+     *
+     * @throws StartException if it cannot start, with the cause and the next step
+     */
+    public static Broker startInMemory(EffectiveConfig config) throws StartException {
+        if (config.config().get(ClusterKeys.ENABLED) || config.config().admin().enabled()) {
+            throw new StartException(
+                    "a cluster and the admin API need a disk: set cluster.enabled and"
+                            + " admin.enabled to false");
+        }
+        return new Broker(config, Core::storeInMemory, () -> 0);
+    }
+
+    private Listeners wire(Store store, LongSupplier logLinesLost)
+            throws ListenException, StartException {
         ListenCounts listenCounts = new ListenCounts();
-        Core core = Core.start(config, parts, listenCounts.refusals());
-        stored = core.stored().toString();
+        Core core = Core.start(config, store, parts, listenCounts.refusals());
+        stored = core.stored();
         Deployment deployment = core.deployment();
         IoLoops ioLoops = core.ioLoops();
 
@@ -153,7 +171,6 @@ public final class Broker implements AutoCloseable {
                                         new HeapPressure(),
                                         core.deliveryLoops())
                                 .start(ioLoops.group()));
-        parts.add("memory release", MemoryRelease.start(core.store(), ioLoops.group()));
         BrokerMetrics.Builder counted =
                 Counters.of(core, connections, listenCounts)
                         .read(Metric.LOG_LINES_LOST, logLinesLost)
@@ -161,7 +178,10 @@ public final class Broker implements AutoCloseable {
                         .read(Metric.FLAPPING_BANS, flapping::banned)
                         .read(Metric.ADMIN_UNKNOWN, adminCounts.unknown()::sum)
                         .read(Metric.ADMIN_NOT_ALLOWED, adminCounts.notAllowed()::sum);
-        StoreMetrics.count(counted, core.store(), core.shards(), config);
+        if (store instanceof RocksStore disk) {
+            parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));
+            StoreMetrics.count(counted, disk, core.shards(), config);
+        }
         Counters.memory(counted, config.memory());
         LoginMetrics.count(counted, core.access().logins());
         Sensors.count(counted, sensorCounts);
@@ -170,26 +190,26 @@ public final class Broker implements AutoCloseable {
                 parts.add(
                         "telemetry",
                         Telemetry.start(
-                                        config,
-                                        metrics,
-                                        loops::standing,
-                                        core.readiness(),
-                                        core.store(),
-                                        ioLoops.group())
-                                .show(
-                                        Counters.tables(
-                                                core.deliveryLoops(),
-                                                core.shardMetrics(),
-                                                deployment::logStats,
-                                                loops::delays))
-                                .show(List.of(LoginMetrics.table(core.access().logins())))
-                                .show(List.of(BridgeMetrics.table(bridges)))
-                                .show(
-                                        sinks.isEmpty()
-                                                ? List.of()
-                                                : List.of(SinkMetrics.table(sinks)))
-                                .show(deployment.tables()));
+                                config,
+                                metrics,
+                                loops::standing,
+                                core.readiness(),
+                                core.store(),
+                                ioLoops.group()));
         httpAddress = telemetry.address();
+        if (httpAddress.isPresent()) { // else Micrometer is not needed, and may be missing
+            telemetry
+                    .show(
+                            Counters.tables(
+                                    core.deliveryLoops(),
+                                    core.shardMetrics(),
+                                    deployment::logStats,
+                                    loops::delays))
+                    .show(List.of(LoginMetrics.table(core.access().logins())))
+                    .show(List.of(BridgeMetrics.table(bridges)))
+                    .show(sinks.isEmpty() ? List.of() : List.of(SinkMetrics.table(sinks)))
+                    .show(deployment.tables());
+        }
         AtomicReference<@Nullable Listeners> opened = new AtomicReference<>();
         if (config.admin().enabled()) {
             AdminApi admin =
@@ -323,8 +343,6 @@ public final class Broker implements AutoCloseable {
                                 consoleUrl().stream().map("console "::concat))
                         .flatMap(Function.identity())
                         .collect(Collectors.joining(", "))
-                + "; "
-                + Durability.brief(config.get(StorageKeys.FSYNC))
                 + "; "
                 + stored;
     }

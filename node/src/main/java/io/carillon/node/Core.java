@@ -33,11 +33,13 @@ import io.carillon.shard.retained.AuthorizedRetained;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
+import io.carillon.storage.memory.MemoryStore;
 import io.carillon.storage.rocks.RocksStore;
 import io.carillon.topic.TopicTrie;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -47,15 +49,15 @@ import org.slf4j.LoggerFactory;
 /**
  * The running parts that store and deliver messages, before anybody can connect.
  *
- * @param stored what the store had at the start
+ * @param stored what an acknowledgement promises, and what the store had at the start; for people
  * @param time what deadlines go by
  * @param readiness told why the node is not ready, if its cluster is the reason
  * @param shardDelivery those of publications that leave their event loop
  * @param messages what connections publish goes through it
  */
 record Core(
-        RocksStore store,
-        StoredBefore stored,
+        Store store,
+        String stored,
         TimeOfDay time,
         Readiness readiness,
         Deployment deployment,
@@ -78,16 +80,17 @@ record Core(
     /**
      * Starts all of it. Blocks on the disk.
      *
+     * @param store of {@link #storeOnDisk} or {@link #storeInMemory}
      * @param parts gets what has to be closed
      * @param refusals counts connections between nodes that were closed since there were too many
      */
-    static Core start(CarillonConfig config, ShutdownStack parts, LongAdder refusals)
+    static Core start(CarillonConfig config, Store store, ShutdownStack parts, LongAdder refusals)
             throws StartException, ListenException {
         // What is durable.
-        RocksStore store =
-                parts.add(
-                        "store", RocksStore.open(config.dataDir(), spaces(), Limits.store(config)));
-        Backups.closeToOthers(config.backupDir());
+        boolean onDisk = store instanceof RocksStore;
+        if (onDisk) {
+            Backups.closeToOthers(config.backupDir());
+        }
         int shardCount = config.get(ClusterKeys.SHARDS);
         NodeRecord.check(store, shardCount);
         GuardedClock time = GuardedClock.system();
@@ -102,7 +105,9 @@ record Core(
                 parts.add(
                         "deployment",
                         deployment(config, store, eventLoops, time, readiness, refusals));
-        LOG.info("{}", Durability.promise(config.get(StorageKeys.FSYNC)));
+        if (onDisk) {
+            LOG.info("{}", Durability.promise(config.get(StorageKeys.FSYNC)));
+        }
         parts.add("shards", shardLoops::settle);
 
         // Who gets what.
@@ -140,17 +145,21 @@ record Core(
         Router router = new Router(trie, eventLoopDeliveries, shardDelivery);
         publisher.set(deployment.shardRouter(router));
         deployment.open(shards);
-        StoredBefore stored =
-                StoredBefore.of(store, !config.get(ClusterKeys.ENABLED), shardMetrics);
-        tell(stored, config.dataDir());
-        parts.add(
-                "disk guard",
-                DiskGuard.start(
-                        config.dataDir(),
-                        config.get(StorageKeys.DISK_FREE_MIN),
-                        shards,
-                        readiness,
-                        ioLoops.group()));
+        String stored = "data in memory";
+        if (store instanceof RocksStore disk) {
+            StoredBefore before =
+                    StoredBefore.of(disk, !config.get(ClusterKeys.ENABLED), shardMetrics);
+            tell(before, config.dataDir());
+            stored = Durability.brief(config.get(StorageKeys.FSYNC)) + "; " + before;
+            parts.add(
+                    "disk guard",
+                    DiskGuard.start(
+                            config.dataDir(),
+                            config.get(StorageKeys.DISK_FREE_MIN),
+                            shards,
+                            readiness,
+                            ioLoops.group()));
+        }
         return new Core(
                 store,
                 stored,
@@ -201,8 +210,10 @@ record Core(
             throws StartException {
         LocalLogSettings settings = Limits.log(config.get(StorageKeys.FSYNC));
         if (!config.get(ClusterKeys.ENABLED)) {
-            Standalone.requireOwnData(store, config.dataDir());
-            Backups.adopt(config.dataDir());
+            if (store instanceof RocksStore) {
+                Standalone.requireOwnData(store, config.dataDir());
+                Backups.adopt(config.dataDir());
+            }
             return new Standalone(config.get(NodeKeys.NAME), store, settings);
         }
         tell(readiness, "this node has not joined its cluster yet");
@@ -234,6 +245,24 @@ record Core(
         } else {
             readiness.notReady("cluster", reason);
         }
+    }
+
+    /** The store, unless it is in memory. */
+    Optional<RocksStore> disk() {
+        return store instanceof RocksStore disk ? Optional.of(disk) : Optional.empty();
+    }
+
+    /** Opens the store in {@code node.dataDir}. Blocks on the disk. */
+    static Store storeOnDisk(CarillonConfig config) {
+        return RocksStore.open(config.dataDir(), spaces(), Limits.store(config));
+    }
+
+    /** An empty store for a standalone node. The cluster's spaces would load its libraries. */
+    static Store storeInMemory() {
+        List<Space> spaces = new ArrayList<>(Spaces.all());
+        spaces.add(LocalLog.SPACE);
+        spaces.add(NodeRecord.SPACE);
+        return new MemoryStore(spaces);
     }
 
     /** All that a node has in its store. */

@@ -1,0 +1,44 @@
+package io.carillon.embedded;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A library that only some settings need, so that an application has to add it. Without this check
+ * its lack would show as a linkage error, perhaps only when a client logs in.
+ *
+ * @param resource one of its classes
+ * @param keys those that need it
+ */
+record Library(String artifact, String resource, Pattern keys) {
+    private static final List<Library> ALL =
+            List.of(
+                    new Library(
+                            "org.bouncycastle:bcpkix-jdk18on",
+                            "/org/bouncycastle/openssl/PEMParser.class",
+                            Pattern.compile(
+                                    ".*\\.tls\\.privateKey|auth\\.(passwords\\.file|jwt\\.keys)")),
+                    new Library(
+                            "com.ongres.stringprep:saslprep",
+                            "/com/ongres/saslprep/SASLprep.class",
+                            Pattern.compile("auth\\.passwords\\.file")),
+                    new Library(
+                            "com.nimbusds:nimbus-jose-jwt",
+                            "/com/nimbusds/jwt/SignedJWT.class",
+                            Pattern.compile("auth\\.(jwt\\.keys|jwt\\.secretFile|http\\.url)")));
+
+    /** What has to be added for the key; empty if nothing has. */
+    static Optional<String> problem(String key) {
+        List<String> missing =
+                ALL.stream()
+                        .filter(library -> library.keys.matcher(key).matches())
+                        .filter(library -> Library.class.getResource(library.resource) == null)
+                        .map(Library::artifact)
+                        .toList();
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        key + " needs " + String.join(" and ", missing) + " on the class path");
+    }
+}

@@ -1,0 +1,5 @@
+/** The broker inside an application's JVM, for its tests. */
+@NullMarked
+package io.carillon.embedded;
+
+import org.jspecify.annotations.NullMarked;

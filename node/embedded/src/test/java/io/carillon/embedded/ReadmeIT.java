@@ -1,0 +1,22 @@
+package io.carillon.embedded;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The page's example is one that runs. */
+final class ReadmeIT {
+    @Test
+    void showsTheExampleAsItIs() throws IOException {
+        String source =
+                Files.readString(Path.of("src/test/java/io/carillon/embedded/ExampleIT.java"));
+        String example = source.substring(source.indexOf("@ExtendWith"));
+
+        assertTrue(
+                Files.readString(Path.of("README.md")).contains(example),
+                "README.md lacks:\n" + example);
+    }
+}
