@@ -290,6 +290,17 @@
         <artifactId>gson</artifactId>
         <version>2.14.0</version>
       </dependency>
+      <!-- The archive that EMQX exports, and the configuration in it. -->
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>1.28.0</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe</groupId>
+        <artifactId>config</artifactId>
+        <version>1.4.9</version>
+      </dependency>
       <!-- The targets of sinks. -->
       <dependency>
         <groupId>org.apache.kafka</groupId>

@@ -38,6 +38,11 @@ const REQUESTS = {
   UserService_RemoveUser: { name: 'api2' },
   AclService_CheckAcl: { clientId: 'api-2', topic: 'api/a', action: 'PUBLISH' },
   MaintenanceService_SetLogLevel: { level: { logger: 'io.carillon.ban', level: 'info' } },
+  ImportService_ImportState: {
+    sessions: [{ clientId: 'api-7', subscriptions: [{ filter: 'api/#', qos: 1 }] }],
+    retained: [{ topic: 'api/c', payload: btoa('x') }],
+    dryRun: true,
+  },
   SinkService_TestSink: { name: 'alarms', topic: 'alarms/api' },
   SinkService_PauseSink: { name: 'alarms' },
   SinkService_ResumeSink: { name: 'alarms' },

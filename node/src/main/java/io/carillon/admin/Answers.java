@@ -3,6 +3,7 @@ package io.carillon.admin;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.Code;
 import io.carillon.admin.client.ClientAnswers;
+import io.carillon.admin.importer.ImportAnswers;
 import io.carillon.admin.message.MessageAnswers;
 import io.carillon.admin.user.UserAnswers;
 import io.carillon.api.Refused;
@@ -28,6 +29,7 @@ public final class Answers {
     private final BanAnswers bans;
     private final BridgeAnswers bridges;
     private final SinkAnswers sinks;
+    private final ImportAnswers imports;
 
     public Answers(
             NodeFacts facts,
@@ -40,7 +42,8 @@ public final class Answers {
             AccessRules accessRules,
             BanAnswers bans,
             BridgeAnswers bridges,
-            SinkAnswers sinks) {
+            SinkAnswers sinks,
+            ImportAnswers imports) {
         this.facts = facts;
         this.steering = steering;
         this.maintenance = maintenance;
@@ -52,6 +55,7 @@ public final class Answers {
         this.bans = bans;
         this.bridges = bridges;
         this.sinks = sinks;
+        this.imports = imports;
     }
 
     /** Answers another node. */
@@ -153,6 +157,8 @@ public final class Answers {
             case GET_SINK_SCHEMA ->
                     answer.setSinkSchema(sinks.schema(question.getGetSinkSchema().getName()))
                             .build();
+            case IMPORT_STATE ->
+                    answer.setImported(imports.store(question.getImportState())).build();
             case QUESTION_NOT_SET ->
                     throw new Refused(
                             Code.UNIMPLEMENTED,

@@ -14,6 +14,7 @@ import io.carillon.admin.SinkAnswers;
 import io.carillon.admin.client.ClientAnswers;
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
+import io.carillon.admin.importer.ImportAnswers;
 import io.carillon.admin.message.Feeds;
 import io.carillon.admin.message.MessageAnswers;
 import io.carillon.admin.trace.Traces;
@@ -192,6 +193,11 @@ record AdminApi(
                         config().sinks(),
                         sinks,
                         new SinkQueues(core.shards()),
+                        core.time()),
+                new ImportAnswers(
+                        core.shards().imports(),
+                        config().get(MqttKeys.MAX_PACKET_SIZE),
+                        config().get(MqttKeys.SESSION_EXPIRY_MAX),
                         core.time()));
     }
 

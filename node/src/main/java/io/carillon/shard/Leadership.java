@@ -138,6 +138,11 @@ final class Leadership {
         return new LeaderAdmin(context, attachments, scheduler, queueing);
     }
 
+    /** The side of state that comes from other brokers. */
+    LeaderImports imports() {
+        return new LeaderImports(context, sessions, queueing, retaining);
+    }
+
     /** The sinks' side. */
     LeaderSinks sinks() {
         return new LeaderSinks(context, sessions, attachments, commands);

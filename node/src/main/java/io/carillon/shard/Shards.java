@@ -179,6 +179,11 @@ public final class Shards implements SessionOwner, RetainedSource {
         return new SessionAdmin(this);
     }
 
+    /** Takes in the state of other brokers. */
+    public Imports imports() {
+        return new Imports(this);
+    }
+
     Shard shard(int number) {
         return shards[number];
     }

@@ -113,7 +113,7 @@ public final class Mosquitto implements AutoCloseable {
     }
 
     /** Has it save its sessions, which it does every half an hour else. */
-    void save() throws IOException {
+    public void save() throws IOException {
         Path saved = folder.resolve("mosquitto.db");
         Files.deleteIfExists(saved);
         Commands.run("kill", "-USR1", Long.toString(process.orElseThrow().pid()));
@@ -127,7 +127,7 @@ public final class Mosquitto implements AutoCloseable {
         process.orElseThrow().destroyForcibly().onExit().join();
     }
 
-    InetSocketAddress address() {
+    public InetSocketAddress address() {
         return new InetSocketAddress("127.0.0.1", port);
     }
 

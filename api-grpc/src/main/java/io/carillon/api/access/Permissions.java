@@ -10,6 +10,7 @@ import io.carillon.api.v1.BridgeServiceGrpc;
 import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
+import io.carillon.api.v1.ImportServiceGrpc;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListRetainedRequest;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
@@ -83,6 +84,7 @@ public final class Permissions {
                 SinkServiceGrpc.getTestSinkMethod(),
                 MessageServiceGrpc.getSubscribeMethod(),
                 MaintenanceServiceGrpc.getBackupMethod(),
+                ImportServiceGrpc.getImportStateMethod(),
                 UserServiceGrpc.getAddUserMethod(),
                 UserServiceGrpc.getSetPasswordMethod(),
                 UserServiceGrpc.getRemoveUserMethod());

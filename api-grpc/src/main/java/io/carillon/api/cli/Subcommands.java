@@ -39,6 +39,7 @@ final class Subcommands {
         ALL.put("cert", CertCommand::new);
         ALL.put("acl", AclCommand::new);
         ALL.put(BACKUP, BackupCommand::new);
+        ALL.put("import", ImportCommand::new);
         ALL.put("context", ContextCommand::new);
         ALL.put("token", TokenCommand::new);
         ALL.put("completion", CompletionCommand::new);

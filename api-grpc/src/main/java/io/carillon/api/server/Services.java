@@ -34,6 +34,7 @@ record Services(BrokerControl control, Login login, AdminCounts counts) {
                         new BanApi(nodes),
                         new BridgeApi(nodes),
                         new SinkApi(nodes),
+                        new ImportApi(nodes),
                         new HealthApi(nodes),
                         ProtoReflectionServiceV1.newInstance())
                 .map(service -> ServerInterceptors.intercept(service, check))

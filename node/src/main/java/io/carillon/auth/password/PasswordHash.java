@@ -5,7 +5,7 @@ import io.carillon.loop.AnyThread;
 /** The stored hash of a password: enough to check it. Each kind bounds what a check costs. */
 @AnyThread
 public sealed interface PasswordHash
-        permits Argon2Hash, BcryptHash, Pbkdf2Hash, SaltedHash, ScramKeys {
+        permits Argon2Hash, BcryptHash, DigestHash, Pbkdf2Hash, SaltedHash, ScramKeys {
     /** What operators call its kind. */
     String kind();
 
@@ -27,6 +27,8 @@ public sealed interface PasswordHash
             return Pbkdf2Hash.parse(text);
         } else if (text.startsWith(SaltedHash.PREFIX)) {
             return SaltedHash.parse(text);
+        } else if (text.startsWith(DigestHash.PREFIX)) {
+            return DigestHash.parse(text);
         } else if (text.startsWith(ScramKeys.PREFIX)) {
             return ScramKeys.parse(text);
         }

@@ -36,6 +36,9 @@ public final class Sessions {
     /** Less than that is not worth a write for each session. */
     private static final long SKIPPED_MILLIS_MIN = 60_000;
 
+    /** A session whose import has not ended by then is given up. */
+    private static final long IMPORT_MILLIS_MAX = 3_600_000;
+
     private final ShardContext shard;
     private final Wills wills;
     private final ReplacedWills replacedWills;
@@ -99,6 +102,47 @@ public final class Sessions {
         session.save(row, true, effects(client));
         shard.sessionQuota().count(client);
         return client;
+    }
+
+    /**
+     * Opens a session that is being imported, in place of one that is over. Until {@link #imported}
+     * its row says that it is over, too: so no client resumes a part of it, and a restart clears it
+     * away.
+     *
+     * @param sentSeq the place behind its messages in flight
+     */
+    public Client importing(String clientId, Principal owner, long sentSeq) {
+        Client former = shard.clients().get(clientId);
+        if (former != null) {
+            end(former);
+        }
+        SessionRow row =
+                new SessionRow(
+                        nextSession++,
+                        clientId,
+                        owner,
+                        true,
+                        0,
+                        0,
+                        0,
+                        false,
+                        shard.now(),
+                        null,
+                        sentSeq);
+        shard.journal().append(new SessionSaved(row, true));
+        Client client = shard.clients().computeIfAbsent(clientId, Client::new);
+        own(client, owner);
+        host(client, row);
+        shard.sessionQuota().count(client);
+        deadlines.set(clientId, shard.now() + IMPORT_MILLIS_MAX);
+        return client;
+    }
+
+    /** An imported session is whole: it waits so long for its client. */
+    public void imported(Client client, DurableSession session, long expirySeconds) {
+        session.save(session.row().withExpirySeconds(expirySeconds), false, effects(client));
+        shard.sessionQuota().count(client);
+        deadlines.set(client.id, deadline(session.row()));
     }
 
     /** New sessions are numbered from there on. */
@@ -376,13 +420,13 @@ public final class Sessions {
     }
 
     /** True if the client's session has come to its end, though nobody has ended it yet. */
-    boolean isOver(Client client) {
+    public boolean isOver(Client client) {
         SessionRow row = client.row();
         return row != null && !client.isConnected() && row.isOver(this::hasPassed);
     }
 
     /** Ends a client's session, if it has one: its will goes out, the rest is deleted. */
-    void end(Client client) {
+    public void end(Client client) {
         publishWill(client);
         deadlines.set(client.id, Long.MAX_VALUE);
         shard.clients().remove(client.id);

@@ -192,6 +192,11 @@ final class SessionQueue {
         chunks.put(first, new Open(end, chunk.block(), left(first, end)));
     }
 
+    void startAt(long seq) {
+        head = seq;
+        advanced = true;
+    }
+
     void release(long seq) {
         released.add(seq);
         advanced = true;

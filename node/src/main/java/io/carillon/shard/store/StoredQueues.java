@@ -112,6 +112,13 @@ public final class StoredQueues implements QueueStore {
         return sharedNumber;
     }
 
+    /** The queue of a new session begins at that place. */
+    public void startAt(long session, long seq) {
+        SessionQueue queue = of(session);
+        change(queue);
+        queue.startAt(seq);
+    }
+
     /** Stores an entry. */
     public void add(long session, Queued queued) {
         SessionQueue queue = of(session);

@@ -1,0 +1,106 @@
+package io.carillon.api.cli;
+
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.importer.ConfigFolder;
+import io.carillon.api.cli.importer.ImportPlan;
+import io.carillon.api.cli.importer.StateUpload;
+import io.carillon.api.cli.importer.emqx.EmqxImport;
+import io.carillon.api.cli.importer.mosquitto.MosquittoImport;
+import io.carillon.api.cli.output.Table;
+import io.carillon.api.v1.ImportReport;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Commands that bring over what another broker has. */
+@Command(
+        name = "import",
+        description = "Brings over the configuration, users and state of another broker.")
+final class ImportCommand {
+    private static final int NAMES_SHOWN = 3;
+
+    @ParentCommand Carillonctl ctl;
+
+    /** What is done with what was read. */
+    static final class Steps {
+        @Option(
+                names = "--dry-run",
+                description = "Say what will and won't come over; change nothing.")
+        boolean dryRun;
+
+        @Option(
+                names = "--out",
+                paramLabel = "DIR",
+                description = "Write configuration, users and access rules into this folder.")
+        @Nullable Path out;
+
+        @Option(
+                names = "--no-state",
+                description =
+                        "Call no broker: leave sessions, retained messages and bans for later.")
+        boolean noState;
+    }
+
+    @Command(description = "Reads mosquitto.conf, the files that it names, and mosquitto.db.")
+    void mosquitto(
+            @Parameters(
+                            paramLabel = "DIR",
+                            description = "Folder with mosquitto.conf or mosquitto.db.")
+                    Path folder,
+            @Option(
+                            names = "--skip-client",
+                            paramLabel = "ID",
+                            description =
+                                    "Leave out this session, such as that of a bridge; may be repeated.")
+                    @Nullable List<String> skipped,
+            @Mixin Steps steps) {
+        run(MosquittoImport.read(folder, skipped == null ? List.of() : skipped), steps);
+    }
+
+    @Command(description = "Reads what 'emqx ctl data export' has written.")
+    void emqx(
+            @Parameters(
+                            paramLabel = "FILE",
+                            description = "The .tar.gz of EMQX 5, or the .json of 4.3 and 4.4.")
+                    Path file,
+            @Mixin Steps steps) {
+        run(EmqxImport.read(file), steps);
+    }
+
+    private void run(ImportPlan plan, Steps steps) {
+        ConfigFolder.write(plan, steps.out, steps.dryRun);
+        if (steps.noState || !plan.hasState()) {
+            StateUpload.skip(plan);
+        } else {
+            new StateUpload(ctl.calls(), plan, steps.dryRun).run();
+        }
+        ImportReport report = plan.findings().report(steps.dryRun);
+        Table table = new Table("OUTCOME", "KIND", "COUNT", "!WHICH", "!WHY");
+        for (ImportReport.Line line : report.getLinesList()) {
+            String names =
+                    line.getNamesList().stream()
+                            .limit(NAMES_SHOWN)
+                            .collect(Collectors.joining(", "));
+            table.row(
+                    line.getOutcome(),
+                    line.getKind(),
+                    line.getCount(),
+                    line.getCount() > NAMES_SHOWN ? names + ", …" : names,
+                    line.getReason());
+        }
+        ctl.out().show(report, table);
+        if (steps.dryRun) {
+            ctl.out().note("A dry run: nothing was changed.");
+        }
+        if (plan.findings().refusals() > 0) {
+            throw new Problem(
+                    "some of it is refused: mend the causes above, and run the command again");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.carillon.api.cli.importer;
+
+import io.carillon.api.text.TextFile;
+import io.carillon.api.v1.Ban;
+import io.carillon.api.v1.ImportedMessage;
+import io.carillon.api.v1.ImportedSession;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** All that was read of another broker, in Carillon's terms. Readers add to its collections. */
+public final class ImportPlan {
+    private static final int USER_LENGTH_MAX = 1_024;
+
+    private final Findings findings = new Findings();
+    private final Map<String, Object> settings = new LinkedHashMap<>();
+    private final Map<String, GeneratedFile> files = new LinkedHashMap<>();
+    private final Map<String, String> users = new LinkedHashMap<>();
+    private final List<ImportedSession> sessions = new ArrayList<>();
+    private final List<ImportedMessage> retained = new ArrayList<>();
+    private final List<Ban> bans = new ArrayList<>();
+    private String digest = "";
+
+    /** A file beside the configuration. */
+    public record GeneratedFile(String name, String text) {}
+
+    public Findings findings() {
+        return findings;
+    }
+
+    /** Values by the keys of the configuration. */
+    public Map<String, Object> settings() {
+        return settings;
+    }
+
+    /** Files by the keys that name them. */
+    public Map<String, GeneratedFile> files() {
+        return files;
+    }
+
+    /** Hashes by user. */
+    public Map<String, String> users() {
+        return Collections.unmodifiableMap(users);
+    }
+
+    /** Sessions with their whole queues. */
+    public List<ImportedSession> sessions() {
+        return sessions;
+    }
+
+    public List<ImportedMessage> retained() {
+        return retained;
+    }
+
+    public List<Ban> bans() {
+        return bans;
+    }
+
+    public boolean hasState() {
+        return !sessions.isEmpty() || !retained.isEmpty() || !bans.isEmpty();
+    }
+
+    /** Adds a user, if a line of the password file can hold it. */
+    public void addUser(String name, String hash) {
+        if (name.isEmpty()
+                || name.length() > USER_LENGTH_MAX
+                || name.startsWith("#")
+                || name.contains(":")
+                || !name.equals(TextFile.strip(name))
+                || (name + hash).chars().anyMatch(Character::isISOControl)) {
+            findings.leftOut(
+                    "user",
+                    name,
+                    "a name has no colon, control character or blank at its ends, and no # in front");
+        } else if (users.putIfAbsent(name, hash) == null) {
+            findings.imported("user", name);
+        } else if (!hash.equals(users.get(name))) {
+            findings.changed("user", name, "has several passwords; only the first counts");
+        }
+    }
+
+    /** The state is that of these bytes: the broker remembers an import by their digest. */
+    public void stateFrom(ByteBuffer source) {
+        digest = HexFormat.of().formatHex(sha256(source.duplicate()), 0, 16);
+    }
+
+    String digest() {
+        return digest;
+    }
+
+    public static byte[] sha256(ByteBuffer bytes) {
+        try {
+            MessageDigest sha = MessageDigest.getInstance("SHA-256");
+            sha.update(bytes);
+            return sha.digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("each Java has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package io.carillon.api.cli.importer;
+
+import com.google.protobuf.ByteString;
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.v1.AddBanRequest;
+import io.carillon.api.v1.Ban;
+import io.carillon.api.v1.BanServiceGrpc;
+import io.carillon.api.v1.ImportResult;
+import io.carillon.api.v1.ImportResult.Outcome;
+import io.carillon.api.v1.ImportServiceGrpc;
+import io.carillon.api.v1.ImportStateRequest;
+import io.carillon.api.v1.ImportStateResponse;
+import io.carillon.api.v1.ImportedMessage;
+import io.carillon.api.v1.ImportedSession;
+import io.carillon.api.v1.ListBansRequest;
+import io.carillon.api.v1.ListBansResponse;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Gives sessions, retained messages and bans to a broker, which replaces nothing that it has.
+ *
+ * <p>That alone would bring back what has ended since an earlier run. So an import of which nothing
+ * was refused leaves a receipt, a retained message named after its source, and is not made again.
+ */
+public final class StateUpload {
+    private static final String RECEIPTS = "$carillon/imports/";
+    private static final String SESSION = "session";
+    private static final String RETAINED = "retained message";
+    private static final String BAN = "ban";
+
+    private static final int CALL_ITEMS_MAX = 250;
+    private static final int CALL_BYTES = 512 << 10;
+    private static final int PART_MESSAGES_MAX = 4_096;
+
+    /** With what is in flight beside it, a call stays below the 16 MiB of the admin API. */
+    private static final int MESSAGE_BYTES_MAX = 8 << 20;
+
+    private static final String TOO_LARGE = "messages of more than 8 MiB are not imported";
+
+    private final Channel calls;
+    private final ImportPlan plan;
+    private final Findings findings;
+    private final boolean dryRun;
+
+    private final ImportStateRequest.Builder batch = ImportStateRequest.newBuilder();
+    private long batchBytes;
+
+    public StateUpload(Channel calls, ImportPlan plan, boolean dryRun) {
+        this.calls = calls;
+        this.plan = plan;
+        this.findings = plan.findings();
+        this.dryRun = dryRun;
+    }
+
+    /** Says that the state stays where it is. */
+    public static void skip(ImportPlan plan) {
+        reportAll(plan, Outcome.LEFT_OUT, "comes over without --no-state");
+    }
+
+    private static void reportAll(ImportPlan plan, Outcome outcome, String reason) {
+        Findings findings = plan.findings();
+        plan.sessions().forEach(each -> findings.add(SESSION, each.getClientId(), outcome, reason));
+        plan.retained().forEach(each -> findings.add(RETAINED, each.getTopic(), outcome, reason));
+        plan.bans().forEach(each -> findings.add(BAN, each.getValue(), outcome, reason));
+    }
+
+    public void run() {
+        ImportResult receipt = storeReceipt(true);
+        if (receipt.getOutcome() == Outcome.KEPT) {
+            reportAll(
+                    plan,
+                    Outcome.KEPT,
+                    "imported before, says the retained message " + RECEIPTS + plan.digest());
+            return;
+        }
+        if (receipt.getOutcome() != Outcome.IMPORTED) {
+            throw new Problem(
+                    "the broker can't tell whether this was imported before ("
+                            + receipt.getReason()
+                            + "); try again when it can");
+        }
+        plan.sessions().forEach(this::add);
+        plan.retained().forEach(this::add);
+        flush();
+        addBans();
+        if (!dryRun && findings.refusals() == 0) {
+            report("receipt", RECEIPTS + plan.digest(), storeReceipt(false), 1);
+        }
+    }
+
+    private ImportResult storeReceipt(boolean onlyCheck) {
+        ImportedMessage.Builder receipt =
+                ImportedMessage.newBuilder()
+                        .setTopic(RECEIPTS + plan.digest())
+                        .setPayload(ByteString.copyFromUtf8(Instant.now().toString()));
+        return call(ImportStateRequest.newBuilder().addRetained(receipt).setDryRun(onlyCheck))
+                .getRetained(0);
+    }
+
+    private void add(ImportedMessage retained) {
+        if (retained.getSerializedSize() > MESSAGE_BYTES_MAX) {
+            findings.leftOut(RETAINED, retained.getTopic(), TOO_LARGE);
+            return;
+        }
+        makeRoom(retained.getSerializedSize());
+        batch.addRetained(retained);
+    }
+
+    private void add(ImportedSession whole) {
+        List<ImportedMessage> queue =
+                whole.getQueueList().stream()
+                        .filter(each -> each.getSerializedSize() <= MESSAGE_BYTES_MAX)
+                        .toList();
+        findings.add(
+                "queued message",
+                whole.getClientId(),
+                Outcome.LEFT_OUT,
+                TOO_LARGE,
+                whole.getQueueCount() - queue.size());
+        ImportedSession head = whole.toBuilder().clearQueue().setQueueLength(queue.size()).build();
+        ImportedSession part = part(head, queue, 0);
+        if (part.getQueueCount() == queue.size()) {
+            makeRoom(part.getSerializedSize());
+            batch.addSessions(part);
+            return;
+        }
+        while (true) {
+            ImportResult result =
+                    call(ImportStateRequest.newBuilder().addSessions(part).setDryRun(dryRun))
+                            .getSessions(0);
+            int next = (int) part.getQueueOffset() + part.getQueueCount();
+            if (result.getOutcome() != Outcome.IMPORTED || next == queue.size()) {
+                report(head, result);
+                return;
+            }
+            part = part(head, queue, next);
+        }
+    }
+
+    /** The session with as many messages from there on as make a call. */
+    private static ImportedSession part(
+            ImportedSession head, List<ImportedMessage> queue, int from) {
+        ImportedSession.Builder part = head.toBuilder().setQueueOffset(from);
+        if (from > 0) {
+            part.clearInFlight();
+        }
+        long bytes = 0;
+        for (int i = from;
+                i < queue.size() && i - from < PART_MESSAGES_MAX && bytes < CALL_BYTES;
+                i++) {
+            part.addQueue(queue.get(i));
+            bytes += queue.get(i).getSerializedSize();
+        }
+        return part.build();
+    }
+
+    private void makeRoom(int bytes) {
+        if (batchBytes + bytes > CALL_BYTES
+                || batch.getSessionsCount() + batch.getRetainedCount() == CALL_ITEMS_MAX) {
+            flush();
+        }
+        batchBytes += bytes;
+    }
+
+    private void flush() {
+        if (batch.getSessionsCount() + batch.getRetainedCount() == 0) {
+            return;
+        }
+        ImportStateResponse results = call(batch.setDryRun(dryRun));
+        for (int i = 0; i < batch.getSessionsCount(); i++) {
+            report(batch.getSessions(i), results.getSessions(i));
+        }
+        for (int i = 0; i < batch.getRetainedCount(); i++) {
+            report(RETAINED, batch.getRetained(i).getTopic(), results.getRetained(i), 1);
+        }
+        batch.clear();
+        batchBytes = 0;
+    }
+
+    private void report(ImportedSession session, ImportResult result) {
+        String id = session.getClientId();
+        report(SESSION, id, result, 1);
+        if (result.getOutcome() == Outcome.IMPORTED) {
+            report("subscription", id, result, session.getSubscriptionsCount());
+            report("queued message", id, result, session.getQueueLength());
+            report("message in flight", id, result, session.getInFlightCount());
+        } else {
+            findings.add(
+                    "queued message",
+                    id,
+                    Outcome.LEFT_OUT,
+                    "its session is not imported",
+                    session.getQueueLength() + session.getInFlightCount());
+        }
+    }
+
+    private void report(String kind, String name, ImportResult result, long count) {
+        findings.add(kind, name, result.getOutcome(), result.getReason(), count);
+    }
+
+    private ImportStateResponse call(ImportStateRequest.Builder request) {
+        return ImportServiceGrpc.newBlockingStub(calls).importState(request.build());
+    }
+
+    private void addBans() {
+        Set<String> present = plan.bans().isEmpty() ? Set.of() : presentBans();
+        for (Ban ban : plan.bans()) {
+            if (present.contains(key(ban))) {
+                findings.add(BAN, ban.getValue(), Outcome.KEPT, "the broker has one already");
+            } else if (ban.hasUntil()
+                    && ban.getUntil().getSeconds() <= Instant.now().getEpochSecond()) {
+                findings.leftOut(BAN, ban.getValue(), "it has expired");
+            } else {
+                add(ban);
+            }
+        }
+    }
+
+    private void add(Ban ban) {
+        try {
+            if (!dryRun) {
+                var _ =
+                        BanServiceGrpc.newBlockingStub(calls)
+                                .addBan(AddBanRequest.newBuilder().setBan(ban).build());
+            }
+            findings.imported(BAN, ban.getValue());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
+                throw e;
+            }
+            findings.leftOut(BAN, ban.getValue(), String.valueOf(e.getStatus().getDescription()));
+        }
+    }
+
+    private Set<String> presentBans() {
+        Set<String> present = new HashSet<>();
+        String token = "";
+        do {
+            ListBansResponse page =
+                    BanServiceGrpc.newBlockingStub(calls)
+                            .listBans(
+                                    ListBansRequest.newBuilder()
+                                            .setPageSize(1_000)
+                                            .setPageToken(token)
+                                            .build());
+            page.getBansList().forEach(ban -> present.add(key(ban)));
+            token = page.getNextPageToken();
+        } while (!token.isEmpty());
+        return present;
+    }
+
+    private static String key(Ban ban) {
+        return ban.getKind() + " " + ban.getValue();
+    }
+}

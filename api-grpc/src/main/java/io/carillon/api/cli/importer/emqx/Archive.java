@@ -1,0 +1,145 @@
+package io.carillon.api.cli.importer.emqx;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonObject;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigResolveOptions;
+import io.carillon.api.cli.importer.Findings;
+import io.carillon.api.cli.importer.Json;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/**
+ * The archive of EMQX 5: a folder with {@code META.hocon}, {@code cluster.hocon}, and a backup of
+ * each table in {@code mnesia}.
+ */
+final class Archive {
+    private static final int BYTES_MAX = 1 << 30;
+    private static final Pattern TABLE = Pattern.compile("(?:.*/)?mnesia/([^/]+)");
+
+    private final Map<String, byte[]> tables = new TreeMap<>();
+    private JsonObject config = new JsonObject();
+
+    private Archive() {}
+
+    static Archive read(InputStream gzip) throws IOException {
+        Archive archive = new Archive();
+        boolean described = false;
+        long bytes = 0;
+        try (TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(gzip))) {
+            for (TarArchiveEntry entry = tar.getNextEntry();
+                    entry != null;
+                    entry = tar.getNextEntry()) {
+                bytes += entry.getRealSize();
+                if (bytes > BYTES_MAX) {
+                    throw new IOException("it holds more than 1 GiB");
+                }
+                Matcher table = TABLE.matcher(entry.getName());
+                if (table.matches()) {
+                    archive.tables.put(table.group(1), tar.readAllBytes());
+                } else if (entry.getName().matches("([^/]*/)?cluster\\.hocon")) {
+                    archive.config = hocon(new String(tar.readAllBytes(), UTF_8));
+                }
+                described |= entry.getName().endsWith("META.hocon");
+            }
+        }
+        if (!described) {
+            throw new IOException("it has no META.hocon");
+        }
+        return archive;
+    }
+
+    private static JsonObject hocon(String text) throws IOException {
+        try {
+            Config parsed =
+                    ConfigFactory.parseString(
+                            text,
+                            ConfigParseOptions.defaults()
+                                    .setOriginDescription("cluster.hocon")
+                                    .setIncluder(new NoIncludes()));
+            return Json.parse(
+                    parsed.resolve(ConfigResolveOptions.noSystem())
+                            .root()
+                            .render(ConfigRenderOptions.concise()));
+        } catch (ConfigException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** What was set by dashboard or API; {@code emqx.conf} is not in an export. */
+    JsonObject config() {
+        return config;
+    }
+
+    /** The records of a table, once; none if it is not there. */
+    List<Term> take(String table) {
+        byte[] backup = tables.remove(table);
+        return backup == null ? List.of() : MnesiaBackup.records(table, ByteBuffer.wrap(backup));
+    }
+
+    void reportRest(Findings findings) {
+        tables.keySet().forEach(table -> findings.leftOut("table", table, "is not read"));
+        config.keySet().stream()
+                .filter(key -> !key.equals("authentication") && !key.equals("authorization"))
+                .forEach(
+                        key ->
+                                findings.leftOut(
+                                        "setting",
+                                        key,
+                                        "is not translated; conf/carillon.yaml shows all keys"));
+    }
+
+    /** An export is whole: it must not have other files or URLs read. */
+    private static final class NoIncludes
+            implements ConfigIncluder,
+                    ConfigIncluderFile,
+                    ConfigIncluderURL,
+                    ConfigIncluderClasspath {
+        @Override
+        public ConfigIncluder withFallback(ConfigIncluder fallback) {
+            return this;
+        }
+
+        @Override
+        public ConfigObject include(ConfigIncludeContext context, String what) {
+            throw new ConfigException.Generic("cluster.hocon includes " + what);
+        }
+
+        @Override
+        public ConfigObject includeFile(ConfigIncludeContext context, File what) {
+            return include(context, what.toString());
+        }
+
+        @Override
+        public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
+            return include(context, what.toString());
+        }
+
+        @Override
+        public ConfigObject includeResources(ConfigIncludeContext context, String what) {
+            return include(context, what);
+        }
+    }
+}

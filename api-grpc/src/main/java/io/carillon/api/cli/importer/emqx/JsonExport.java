@@ -1,0 +1,129 @@
+package io.carillon.api.cli.importer.emqx;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.protobuf.ByteString;
+import io.carillon.api.cli.importer.ImportPlan;
+import io.carillon.api.cli.importer.Json;
+import io.carillon.api.cli.importer.acl.AccessRule;
+import io.carillon.api.cli.importer.acl.AccessRule.Action;
+import io.carillon.api.cli.importer.acl.AccessRule.Who;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The export of EMQX 4.3 and 4.4. It has no retained messages, and nothing of {@code acl.conf}. */
+final class JsonExport {
+    private static final int SALT_BYTES = 4;
+    private static final Set<String> READ = Set.of("auth_mnesia", "acl_mnesia", "blacklist");
+
+    /** Whose rules are asked first. */
+    private static final List<String> SUBJECTS = List.of("clientid", "username", "all");
+
+    private JsonExport() {}
+
+    static void translate(JsonObject export, ImportPlan plan) {
+        String version = Json.text(export, "version");
+        if (!version.matches("4\\.[34](\\..*)?")) {
+            throw new JsonParseException(
+                    "its version is '" + version + "', and of JSON only 4.3 and 4.4 are read");
+        }
+        Json.objects(export, "auth_mnesia").forEach(user -> addUser(user, plan));
+        addRules(Json.objects(export, "acl_mnesia"), plan);
+        for (JsonObject ban : Json.objects(export, "blacklist")) {
+            JsonObject who = Json.object(ban, "who");
+            for (String kind : who.keySet()) {
+                StateRecords.addBan(
+                        kind,
+                        text(who, kind),
+                        Json.text(ban, "reason"),
+                        Json.number(ban, "until", 0),
+                        plan);
+            }
+        }
+        export.asMap()
+                .forEach(
+                        (key, value) -> {
+                            if (!READ.contains(key)
+                                    && value instanceof JsonArray items
+                                    && !items.isEmpty()) {
+                                plan.findings().leftOut("table", key, "is not read");
+                            }
+                        });
+    }
+
+    /** An address is a string of Erlang, which is a list of characters. */
+    private static String text(JsonObject object, String field) {
+        if (!(object.get(field) instanceof JsonArray codes)) {
+            return Json.text(object, field);
+        }
+        return codes.asList().stream()
+                .map(code -> Character.toString(Integer.parseInt(code.toString())))
+                .collect(Collectors.joining());
+    }
+
+    /** A password is the salt, then in hexadecimal the digest of salt and password. */
+    private static void addUser(JsonObject user, ImportPlan plan) {
+        ByteString stored =
+                ByteString.copyFrom(Base64.getDecoder().decode(Json.text(user, "password")));
+        int saltBytes = stored.size() % 8 == SALT_BYTES ? SALT_BYTES : 0; // old ones have none
+        Optional<String> hash =
+                Hashes.digest(
+                        true,
+                        stored.substring(0, saltBytes),
+                        stored.substring(saltBytes).toStringUtf8());
+        Hashes.addUser(
+                plan, Json.text(user, "login"), Json.text(user, "type").equals("clientid"), hash);
+    }
+
+    private static void addRules(List<JsonObject> given, ImportPlan plan) {
+        if (given.isEmpty()) {
+            plan.findings()
+                    .leftOut(
+                            "access rule",
+                            "acl.conf",
+                            "is not in the export; without acl.file who is let in may do all");
+            return;
+        }
+        RuleList rules = new RuleList(plan.findings());
+        Comparator<JsonObject> newestFirst =
+                Comparator.<JsonObject>comparingLong(rule -> Json.number(rule, "created_at", 0))
+                        .reversed();
+        for (JsonObject rule :
+                given.stream()
+                        .sorted(
+                                Comparator.<JsonObject>comparingInt(
+                                                each -> SUBJECTS.indexOf(Json.text(each, "type")))
+                                        .thenComparing(newestFirst))
+                        .toList()) {
+            String type = Json.text(rule, "type");
+            String name = Json.text(rule, "type_value");
+            Who who =
+                    switch (type) {
+                        case "clientid" -> Who.ofClient(name);
+                        case "username" -> Who.ofUser(name);
+                        default -> Who.EVERYBODY;
+                    };
+            for (Action action : RuleList.actions(Json.text(rule, "action"))) {
+                rules.add(
+                        new AccessRule(
+                                who,
+                                Json.text(rule, "access").equals("allow"),
+                                action,
+                                Json.text(rule, "topic")),
+                        false,
+                        type.equals("all") || !who.equals(Who.EVERYBODY));
+            }
+        }
+        plan.findings()
+                .changed(
+                        "setting",
+                        "acl_nomatch",
+                        "not all rules are in the export, so what none allows is forbidden");
+        rules.addTo(plan);
+    }
+}

@@ -1,0 +1,87 @@
+package io.carillon.api.cli.importer.emqx;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A value of Erlang. Asking for what it is not is an {@link IllegalArgumentException}. */
+sealed interface Term {
+    record Atom(String name) implements Term {}
+
+    record Int(long value) implements Term {}
+
+    record Binary(ByteString value) implements Term {}
+
+    record Tuple(List<Term> elements) implements Term {}
+
+    /** A list. */
+    record Sequence(List<Term> elements) implements Term {}
+
+    /** A map, as far as its keys are atoms. */
+    record Dictionary(Map<String, Term> entries) implements Term {}
+
+    /** One that no import needs: a float, a huge number, a process, a reference, a function. */
+    record Opaque() implements Term {}
+
+    default boolean is(String atom) {
+        return this instanceof Atom(String name) && name.equals(atom);
+    }
+
+    /** Of a tuple or list. */
+    default List<Term> items() {
+        return switch (this) {
+            case Tuple tuple -> tuple.elements();
+            case Sequence list -> list.elements();
+            default -> throw unexpected("a tuple or list");
+        };
+    }
+
+    default Term at(int index) {
+        if (index >= items().size()) {
+            throw unexpected("a longer tuple");
+        }
+        return items().get(index);
+    }
+
+    /** The entry of a map; none in anything else. */
+    default Optional<Term> get(String key) {
+        return this instanceof Dictionary map
+                ? Optional.ofNullable(map.entries().get(key))
+                : Optional.empty();
+    }
+
+    default long number() {
+        if (this instanceof Int(long value)) {
+            return value;
+        }
+        throw unexpected("a number");
+    }
+
+    /** Of a binary, or of a list of bytes and binaries. */
+    default ByteString bytes() {
+        return switch (this) {
+            case Binary binary -> binary.value();
+            case Sequence list ->
+                    ByteString.copyFrom(
+                            list.elements().stream()
+                                    .map(
+                                            each ->
+                                                    each instanceof Int(long value)
+                                                            ? ByteString.copyFrom(
+                                                                    new byte[] {(byte) value})
+                                                            : each.bytes())
+                                    .toList());
+            default -> throw unexpected("bytes");
+        };
+    }
+
+    default String text() {
+        return this instanceof Atom(String name) ? name : bytes().toStringUtf8();
+    }
+
+    private IllegalArgumentException unexpected(String expected) {
+        return new IllegalArgumentException(
+                "a record has " + getClass().getSimpleName() + " in place of " + expected);
+    }
+}

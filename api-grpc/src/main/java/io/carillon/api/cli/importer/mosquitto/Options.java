@@ -1,0 +1,100 @@
+package io.carillon.api.cli.importer.mosquitto;
+
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.importer.Findings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The options of a listener, a bridge or the whole broker. Remembers which were asked for, so that
+ * none is dropped in silence.
+ */
+final class Options {
+    /** A line of the configuration; {@code place} is FILE:LINE. */
+    record Line(String key, String value, String place) {
+        Problem wrong(String expected) {
+            return new Problem(
+                    place
+                            + ": "
+                            + key
+                            + " takes "
+                            + expected
+                            + ", not '"
+                            + value
+                            + "'; mend the line");
+        }
+    }
+
+    private final List<Line> lines = new ArrayList<>();
+    private final Set<String> read = new HashSet<>();
+
+    void add(Line line) {
+        lines.add(line);
+    }
+
+    boolean has(String key) {
+        return lines.stream().anyMatch(line -> line.key().equals(key));
+    }
+
+    List<Line> lines(String key) {
+        read.add(key);
+        return lines.stream().filter(line -> line.key().equals(key)).toList();
+    }
+
+    Optional<Line> line(String key) {
+        return lines(key).stream().reduce((_, later) -> later);
+    }
+
+    List<String> all(String key) {
+        return lines(key).stream().map(Line::value).toList();
+    }
+
+    Optional<String> last(String key) {
+        return line(key).map(Line::value);
+    }
+
+    Optional<Boolean> flag(String key) {
+        return line(key).map(Options::flag);
+    }
+
+    static boolean flag(Line line) {
+        return switch (firstWord(line)) {
+            case "true", "1" -> true;
+            case "false", "0" -> false;
+            default -> throw line.wrong("true or false");
+        };
+    }
+
+    Optional<Long> number(String key) {
+        return line(key)
+                .map(
+                        line -> {
+                            if (!firstWord(line).matches("-?\\d{1,15}")) {
+                                throw line.wrong("a whole number");
+                            }
+                            return Long.parseLong(firstWord(line));
+                        });
+    }
+
+    /** Mosquitto does not look behind it. */
+    static String firstWord(Line line) {
+        return line.value().split("\\h", 2)[0];
+    }
+
+    /** Nothing is to be said of the rest. */
+    void dismiss() {
+        lines.forEach(line -> read.add(line.key()));
+    }
+
+    void report(Findings findings) {
+        for (String key : lines.stream().map(Line::key).distinct().toList()) {
+            if (!read.contains(key)) {
+                findings.leftOut(
+                        "setting", key, "is not translated; conf/carillon.yaml shows all keys");
+            }
+        }
+    }
+}

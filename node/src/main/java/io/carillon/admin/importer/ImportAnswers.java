@@ -1,0 +1,85 @@
+package io.carillon.admin.importer;
+
+import com.google.rpc.Code;
+import io.carillon.admin.reply.Await;
+import io.carillon.api.Refused;
+import io.carillon.api.v1.ImportResult;
+import io.carillon.api.v1.ImportResult.Outcome;
+import io.carillon.api.v1.ImportStateRequest;
+import io.carillon.api.v1.ImportStateResponse;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.shard.Imports;
+import io.carillon.shard.api.ImportOutcome;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Imports what belongs to the shards that this node leads. Calls block; on virtual threads. */
+public final class ImportAnswers {
+    private final Imports imports;
+    private final ImportDecoder decoder;
+
+    public ImportAnswers(
+            Imports imports,
+            int messageBytesMax,
+            long sessionExpiryMillisMax,
+            InstantSource clock) {
+        this.imports = imports;
+        this.decoder =
+                new ImportDecoder(
+                        messageBytesMax, Math.ceilDiv(sessionExpiryMillisMax, 1_000), clock);
+    }
+
+    /** Hands an item to its shard. */
+    private interface Start {
+        CompletableFuture<ImportOutcome> run() throws Refused;
+    }
+
+    /** What is of other nodes' shards has no outcome. */
+    public ImportStateResponse store(ImportStateRequest request) {
+        boolean dryRun = request.getDryRun();
+        // All begin before one is waited for, so that they share the waits for the disk.
+        List<Supplier<ImportResult>> sessions =
+                request.getSessionsList().stream()
+                        .map(each -> begin(() -> imports.session(decoder.session(each), dryRun)))
+                        .toList();
+        List<Supplier<ImportResult>> retained =
+                request.getRetainedList().stream()
+                        .map(each -> begin(() -> imports.retained(decoder.retained(each), dryRun)))
+                        .toList();
+        ImportStateResponse.Builder response = ImportStateResponse.newBuilder();
+        sessions.forEach(each -> response.addSessions(each.get()));
+        retained.forEach(each -> response.addRetained(each.get()));
+        return response.build();
+    }
+
+    private static Supplier<ImportResult> begin(Start start) {
+        try {
+            CompletableFuture<ImportOutcome> outcome = start.run();
+            return () -> await(outcome);
+        } catch (Refused e) {
+            return () -> result(Outcome.REFUSED, e.getMessage());
+        } catch (InvalidTopic | IllegalArgumentException e) {
+            return () -> result(Outcome.LEFT_OUT, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ImportResult await(CompletableFuture<ImportOutcome> outcome) {
+        try {
+            return switch (Await.answer(outcome)) {
+                case ImportOutcome.Stored _ -> result(Outcome.IMPORTED, "");
+                case ImportOutcome.Kept _ -> result(Outcome.KEPT, "the broker has one already");
+                case ImportOutcome.Refused refused -> result(Outcome.REFUSED, refused.cause());
+            };
+        } catch (Refused e) {
+            return e.code() == Code.FAILED_PRECONDITION
+                    ? ImportResult.getDefaultInstance()
+                    : result(Outcome.REFUSED, e.getMessage());
+        }
+    }
+
+    private static ImportResult result(Outcome outcome, String reason) {
+        return ImportResult.newBuilder().setOutcome(outcome).setReason(reason).build();
+    }
+}

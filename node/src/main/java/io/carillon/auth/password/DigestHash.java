@@ -1,0 +1,47 @@
+package io.carillon.auth.password;
+
+import io.carillon.loop.AnyThread;
+import java.security.MessageDigest;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One round of a digest over password and salt, as {@code carillonctl import emqx} writes EMQX's
+ * hashes. Whoever gets the file soon has weak passwords of it.
+ */
+@AnyThread
+record DigestHash(String algorithm, boolean saltFirst, byte[] salt, byte[] hash)
+        implements PasswordHash {
+    static final String PREFIX = "$digest$";
+
+    private static final Pattern FORM =
+            Pattern.compile(
+                    "\\$digest\\$(MD5|SHA-1|SHA-256|SHA-512)\\$(prefix|suffix)\\$([\\w+/=]*)\\$([\\w+/=]+)");
+
+    static DigestHash parse(String text) throws PasswordFileException {
+        Matcher parts =
+                Fields.match(
+                        FORM, text, "$digest$MD5|SHA-1|SHA-256|SHA-512$prefix|suffix$SALT$HASH");
+        int hashBytes = Digests.digest(parts.group(1)).length;
+        return new DigestHash(
+                parts.group(1),
+                parts.group(2).equals("prefix"),
+                Fields.bytes(parts.group(3), 0, 1_024),
+                Fields.bytes(parts.group(4), hashBytes, hashBytes));
+    }
+
+    @Override
+    public String kind() {
+        return algorithm.toLowerCase(Locale.ROOT).replace("-", "");
+    }
+
+    @Override
+    public boolean matches(byte[] password) {
+        return MessageDigest.isEqual(
+                hash,
+                saltFirst
+                        ? Digests.digest(algorithm, salt, password)
+                        : Digests.digest(algorithm, password, salt));
+    }
+}

@@ -1,0 +1,32 @@
+package io.carillon.shard;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.shard.api.ImportOutcome;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.SessionImport;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Takes the state of another broker into the shards that this node leads. Nothing is replaced. A
+ * future fails with {@link NotLeader}, or with {@code ShardStopped} if the shard can't be changed
+ * now.
+ */
+@AnyThread
+public final class Imports {
+    private final Shards shards;
+
+    Imports(Shards shards) {
+        this.shards = shards;
+    }
+
+    public CompletableFuture<ImportOutcome> session(SessionImport part, boolean dryRun) {
+        return shards.shard(shards.number(part.clientId()))
+                .call((leader, done) -> leader.imports().session(part, dryRun, done));
+    }
+
+    /** Retains a message without publishing it. */
+    public CompletableFuture<ImportOutcome> retained(Publication publication, boolean dryRun) {
+        return shards.shard(shards.number(publication.message().topic().name()))
+                .call((leader, done) -> leader.imports().retained(publication, dryRun, done));
+    }
+}

@@ -1,0 +1,243 @@
+package io.carillon.shard;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.record.Queued;
+import io.carillon.record.RetainedRow;
+import io.carillon.record.SessionRow;
+import io.carillon.session.DurableSession;
+import io.carillon.session.Outbox;
+import io.carillon.session.SessionBytes;
+import io.carillon.shard.api.ImportOutcome;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.SessionImport;
+import io.carillon.shard.api.SessionImport.Unfinished;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.lifecycle.Sessions;
+import io.carillon.shard.queue.QueueWriter;
+import io.carillon.shard.retained.RetainedStore;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.Journal;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.store.StoredQueues;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the state of another broker in a shard that this node leads, by the usual records. On the
+ * shard's loop.
+ */
+final class LeaderImports {
+    private static final String QUEUE_FULL =
+            "its queue is too long: raise mqtt.queue.maxMessages or mqtt.queue.maxBytes";
+
+    private final ShardContext shard;
+    private final Sessions sessions;
+    private final QueueWriter queueing;
+    private final RetainedStore retaining;
+
+    LeaderImports(
+            ShardContext shard, Sessions sessions, QueueWriter queueing, RetainedStore retaining) {
+        this.shard = shard;
+        this.sessions = sessions;
+        this.queueing = queueing;
+        this.retaining = retaining;
+    }
+
+    void retained(Publication publication, boolean dryRun, CompletableFuture<ImportOutcome> done) {
+        RetainedRow present = shard.ownRetained().get(publication.message().topic());
+        if (present != null && !present.message().expired(shard.now())) {
+            whenDurable(() -> done.complete(new ImportOutcome.Kept()), done);
+        } else if (dryRun) {
+            done.complete(new ImportOutcome.Stored());
+        } else {
+            retaining.retain(publication, reason -> done.complete(outcome(reason)));
+        }
+    }
+
+    private ImportOutcome outcome(ReasonCode reason) {
+        if (reason == ReasonCode.QUOTA_EXCEEDED) {
+            return new ImportOutcome.Refused(
+                    "there are too many: raise mqtt.retained.maxMessages or mqtt.retained.maxBytes");
+        }
+        return reason.isError()
+                ? new ImportOutcome.Refused(
+                        Objects.requireNonNullElse(queueing.obstacle(), "it could not be stored"))
+                : new ImportOutcome.Stored();
+    }
+
+    void session(SessionImport part, boolean dryRun, CompletableFuture<ImportOutcome> done) {
+        Client known = shard.clients().get(part.clientId());
+        if (known != null && !sessions.isOver(known)) {
+            whenDurable(() -> done.complete(new ImportOutcome.Kept()), done);
+            return;
+        }
+        String obstacle = obstacle(part);
+        if (obstacle != null || dryRun) {
+            done.complete(
+                    obstacle == null
+                            ? new ImportOutcome.Stored()
+                            : new ImportOutcome.Refused(obstacle));
+            return;
+        }
+        Client client = part.isFirst() ? open(part) : known;
+        DurableSession session = client == null ? null : client.session;
+        if (client == null || session == null || !continues(part, session)) {
+            done.complete(new ImportOutcome.Refused("its import was interrupted"));
+            return;
+        }
+        if (!enqueue(client, session, part.queue())) {
+            sessions.end(client);
+            done.complete(new ImportOutcome.Refused(QUEUE_FULL));
+            return;
+        }
+        if (part.isLast()) {
+            subscribe(client, session, part.subscriptions());
+            sessions.imported(client, session, part.expirySeconds());
+        }
+        long end = session.outbox().endSeq();
+        whenDurable(
+                () -> {
+                    session.outbox().committed(end - 1);
+                    // As before a SUBACK: what any node accepts after the answer reaches the
+                    // session.
+                    shard.routeAnnouncer()
+                            .await(shard.number(), () -> done.complete(new ImportOutcome.Stored()));
+                },
+                done);
+    }
+
+    /** Why there is no room for the session; null if there is. */
+    private @Nullable String obstacle(SessionImport part) {
+        ShardSettings settings = shard.settings();
+        if (part.inFlight().size() + part.queueLength() > settings.queue().messagesMax()) {
+            return QUEUE_FULL;
+        }
+        int count = 0;
+        long bytes = 0;
+        for (Subscription subscription : part.subscriptions()) {
+            TopicFilter filter = subscription.filter();
+            if (!filter.fits(settings.sessions().filterBytesMax())) {
+                return "a filter is too long: raise mqtt.maxTopicBytes";
+            }
+            if (!SessionBytes.hasRoom(count++, bytes, filter, settings.subscriptionsMax())) {
+                return "it has too many subscriptions: raise mqtt.maxSubscriptionsPerClient";
+            }
+            bytes += SessionBytes.of(filter);
+        }
+        bytes += part.isFirst() ? SessionBytes.of(part.clientId(), part.owner(), 0) : 0;
+        String limit = shard.sessionQuota().exceededBy(bytes, part.owner().userName());
+        return limit != null
+                ? "durable sessions take as much memory as they may (" + limit + ")"
+                : queueing.obstacle();
+    }
+
+    /** True if no client was ever attached to the session, and it has all parts before this one. */
+    private static boolean continues(SessionImport part, DurableSession session) {
+        SessionRow row = session.row();
+        return row.attachment() == 0
+                && session.outbox().endSeq() - row.sentSeq() == part.queueOffset();
+    }
+
+    private Client open(SessionImport part) {
+        List<Unfinished> inFlight = part.inFlight();
+        long sentSeq = inFlight.isEmpty() ? 0 : inFlight.getLast().seq() + 1;
+        Client client = sessions.importing(part.clientId(), part.owner(), sentSeq);
+        if (!inFlight.isEmpty()) {
+            place(Objects.requireNonNull(client.row()).session(), inFlight);
+        }
+        return client;
+    }
+
+    /** Writes what is in flight at its places, before the outbox first reads its queue. */
+    private void place(long session, List<Unfinished> inFlight) {
+        StoredQueues queues = shard.queues();
+        long seq = inFlight.getFirst().seq();
+        long bytes = 0;
+        queues.startAt(session, seq);
+        for (Unfinished each : inFlight) {
+            Publish publish = each.publish();
+            // The entries of a chunk are consecutive: the place of an exchange that is over gets
+            // one that is done with.
+            for (; seq < each.seq(); seq++) {
+                Message filler = Message.of(publish.message().topic(), new byte[0]);
+                bytes +=
+                        add(
+                                session,
+                                seq,
+                                new Publish(filler, QoS.AT_LEAST_ONCE, false, false, 0),
+                                bytes);
+                queues.done(session, seq);
+            }
+            bytes += add(session, seq, publish, bytes);
+            if (each.released()) {
+                queues.release(session, seq);
+            }
+            seq++;
+        }
+    }
+
+    /** Returns the bytes that the entry counts for. */
+    private int add(long session, long seq, Publish publish, long bytesBefore) {
+        Queued queued =
+                new Queued(
+                        seq,
+                        publish.qos(),
+                        publish.retain(),
+                        publish.subscriptionIdentifiers(),
+                        null,
+                        publish.message(),
+                        bytesBefore);
+        shard.queues().begin(publish.message(), false, false);
+        shard.queues().add(session, queued);
+        return queued.bytes();
+    }
+
+    /** False if the queue has no room for all: no policy drops a part of an import. */
+    private boolean enqueue(Client client, DurableSession session, List<Publish> messages) {
+        ClientEffects effects = new ClientEffects(shard, client);
+        Outbox outbox = session.outbox();
+        for (Publish publish : messages) {
+            Message message = publish.message();
+            shard.queues().begin(message, false, false);
+            Queued queued =
+                    outbox.isFullFor(message.bytes())
+                            ? null
+                            : outbox.offer(
+                                    message,
+                                    publish.qos(),
+                                    publish.retain(),
+                                    publish.subscriptionIdentifiers(),
+                                    null,
+                                    effects);
+            if (queued == null) {
+                return false;
+            }
+            shard.queues().add(session.row().session(), queued);
+        }
+        return true;
+    }
+
+    private void subscribe(
+            Client client, DurableSession session, List<Subscription> subscriptions) {
+        ClientEffects effects = new ClientEffects(shard, client);
+        for (Subscription subscription : subscriptions) {
+            session.subscribe(subscription, effects);
+            shard.trie().subscribe(client.requireSubscriber(), subscription);
+        }
+    }
+
+    private void whenDurable(Runnable then, CompletableFuture<ImportOutcome> done) {
+        Journal journal = shard.journal();
+        journal.whenDurable(
+                then, () -> done.completeExceptionally(new ShardStopped(journal.refusal())));
+    }
+}

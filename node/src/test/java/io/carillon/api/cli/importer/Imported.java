@@ -1,0 +1,80 @@
+package io.carillon.api.cli.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.carillon.api.v1.ImportResult;
+import io.carillon.auth.Identity;
+import io.carillon.auth.acl.AclException;
+import io.carillon.auth.acl.AclFile;
+import io.carillon.auth.password.PasswordFile;
+import io.carillon.auth.password.PasswordFileException;
+import io.carillon.auth.password.PasswordHash;
+import io.carillon.config.CarillonConfig;
+import io.carillon.config.ConfigException;
+import io.carillon.config.ConfigReader;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What an import has written into a folder, as a node reads it. */
+public record Imported(ImportPlan plan, Path folder) {
+    public static Imported write(ImportPlan plan, Path folder) {
+        ConfigFolder.write(plan, folder, false);
+        return new Imported(plan, folder);
+    }
+
+    /** A file beside the tests of imports. */
+    public static byte[] sample(String name) throws IOException {
+        try (InputStream in =
+                Objects.requireNonNull(Imported.class.getResourceAsStream(name), name)) {
+            return in.readAllBytes();
+        }
+    }
+
+    /** Fails if a node would refuse the configuration. */
+    public CarillonConfig config() throws ConfigException {
+        return new ConfigReader(Map.of(), "host")
+                .read(Optional.of(folder.resolve("carillon.yaml")), List.of())
+                .config();
+    }
+
+    public boolean logsIn(String user, String password) throws PasswordFileException {
+        return PasswordFile.open(folder.resolve("users")).users().find(user).isPresent()
+                && PasswordHash.parse(Objects.requireNonNull(plan.users().get(user)))
+                        .matches(password.getBytes(UTF_8));
+    }
+
+    public AclFile rules() throws AclException {
+        return AclFile.open(
+                folder.resolve(Objects.requireNonNull(plan.files().get("acl.file")).name()));
+    }
+
+    public boolean mayPublish(@Nullable String user, String topic) throws AclException {
+        return rules().mayPublish(client(user), Topic.of(topic), QoS.AT_LEAST_ONCE, false);
+    }
+
+    public boolean maySubscribe(@Nullable String user, String filter) throws AclException {
+        return rules().maySubscribe(client(user), TopicFilter.of(filter), QoS.AT_LEAST_ONCE);
+    }
+
+    public static Identity client(@Nullable String user) {
+        return Identity.absent("some-client", user, Set.of());
+    }
+
+    /** The names in the report's lines of that kind and outcome. */
+    public List<String> names(ImportResult.Outcome outcome, String kind) {
+        return plan.findings().report(false).getLinesList().stream()
+                .filter(line -> line.getOutcome() == outcome && line.getKind().equals(kind))
+                .flatMap(line -> line.getNamesList().stream())
+                .toList();
+    }
+}

@@ -1,0 +1,212 @@
+package io.carillon.api.cli.importer.emqx;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.importer.ImportPlan;
+import io.carillon.api.cli.importer.Imported;
+import io.carillon.api.cli.importer.Json;
+import io.carillon.api.v1.ImportResult.Outcome;
+import io.carillon.api.v1.ImportedMessage;
+import io.carillon.api.v1.UserProperty;
+import io.carillon.auth.password.PasswordFileException;
+import io.carillon.auth.password.PasswordHash;
+import io.carillon.config.auth.AclKeys;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code export.escript} says what is in the archive. */
+final class EmqxImportTest {
+    @TempDir Path out;
+
+    private Imported read(byte[] export) {
+        return Imported.write(EmqxImport.read("export", ByteBuffer.wrap(export)), out);
+    }
+
+    private Imported archive() throws IOException {
+        return read(Imported.sample("emqx/export.tar.gz"));
+    }
+
+    @Test
+    void usersKeepTheirPasswords() throws Exception {
+        Imported imported = archive();
+
+        assertEquals(Optional.of(out.resolve("acl.yaml")), imported.config().find(AclKeys.FILE));
+        assertTrue(imported.logsIn("ann", "ann-secret"));
+        assertFalse(imported.logsIn("ann", "root-secret"));
+        assertEquals(List.of("gateway"), imported.names(Outcome.LEFT_OUT, "user"));
+        assertEquals(List.of("emqx_app"), imported.names(Outcome.LEFT_OUT, "table"));
+    }
+
+    @Test
+    void rulesAllowWhatTheyDid() throws Exception {
+        Imported imported = archive();
+
+        assertTrue(imported.mayPublish("ann", "plant/a"));
+        assertFalse(imported.mayPublish("ann", "plant/keys"));
+        assertFalse(
+                imported.rules()
+                        .mayPublish(
+                                Imported.client("ann"),
+                                Topic.of("plant/a"),
+                                QoS.EXACTLY_ONCE,
+                                false));
+        assertFalse(
+                imported.rules()
+                        .mayPublish(
+                                Imported.client("ann"),
+                                Topic.of("plant/a"),
+                                QoS.AT_MOST_ONCE,
+                                true));
+        assertTrue(imported.maySubscribe("ann", "plant/+/up"));
+        assertTrue(imported.mayPublish("ben", "devices/ben/a"));
+        assertFalse(imported.mayPublish("ben", "devices/ann/a"));
+        assertTrue(imported.maySubscribe("ben", "news/#"));
+        assertFalse(imported.maySubscribe("ben", "#"));
+        assertTrue(imported.maySubscribe("root", "#"));
+        assertTrue(
+                imported.names(Outcome.LEFT_OUT, "access rule").contains("allow publish $SYS/#"));
+    }
+
+    @Test
+    void retainedMessagesAndBansAreRead() throws IOException {
+        Imported imported = archive();
+
+        assertEquals(
+                ImportedMessage.newBuilder()
+                        .setTopic("emqx/a")
+                        .setPayload(ByteString.copyFromUtf8("on"))
+                        .setQos(1)
+                        .setRetain(true)
+                        .setContentType("text/plain")
+                        .setCorrelationData(ByteString.fromHex("00ff"))
+                        .addUserProperties(UserProperty.newBuilder().setName("k").setValue("v"))
+                        .setExpires(Timestamp.newBuilder().setSeconds(4_102_444_800L))
+                        .build(),
+                imported.plan().retained().getFirst());
+        assertEquals(70_000, imported.plan().retained().getLast().getPayload().size());
+        assertEquals(
+                List.of(
+                        "CLIENT flood 4102444800",
+                        "NETWORK 192.0.2.7 0",
+                        "USER gone 1600000060",
+                        "NETWORK 198.51.100.0/24 0"),
+                bans(imported));
+        assertEquals(List.of("^x"), imported.names(Outcome.LEFT_OUT, "ban"));
+    }
+
+    private static List<String> bans(Imported imported) {
+        return imported.plan().bans().stream()
+                .map(
+                        ban ->
+                                ban.getKind()
+                                        + " "
+                                        + ban.getValue()
+                                        + " "
+                                        + ban.getUntil().getSeconds())
+                .toList();
+    }
+
+    @Test
+    void theJsonOfVersion4IsRead() throws Exception {
+        String stored =
+                "salt" + HexFormat.of().formatHex(ImportPlan.sha256(UTF_8.encode("saltsecret")));
+        Imported imported =
+                read(
+                        """
+    {"version": "4.4",
+     "auth_mnesia": [{"login": "ann", "type": "username", "password": "HASH"},
+                     {"login": "pump", "type": "clientid", "password": "HASH"}],
+     "acl_mnesia": [{"type": "all", "topic": "a/#", "action": "pubsub", "access": "allow"},
+                    {"type": "username", "type_value": "ann", "topic": "a/b", "action": "pub", "access": "deny"}],
+     "blacklist": [{"who": {"peerhost": [58, 58, 49]}, "until": 4102444800}]}
+    """
+                                .replace(
+                                        "HASH",
+                                        Base64.getEncoder().encodeToString(stored.getBytes(UTF_8)))
+                                .getBytes(UTF_8));
+
+        assertTrue(imported.logsIn("ann", "secret"));
+        assertEquals(List.of("pump"), imported.names(Outcome.LEFT_OUT, "user"));
+        assertTrue(imported.mayPublish("ben", "a/b"));
+        assertFalse(imported.mayPublish("ann", "a/b"));
+        assertEquals(List.of("NETWORK ::1 4102444800"), bans(imported));
+    }
+
+    /** Hashes of "secret" with the salt "12345678", by Python's hashlib. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{name: md5, salt_position: disable}|5ebe2294ecd0e0f08eab7690d2a6ee69",
+                "{name: sha}|64d18a8ddb8c33894498b264dbdfa53fe9400dab",
+                "{name: plain, salt_position: suffix}|secret12345678",
+                "{name: pbkdf2, mac_fun: sha512, iterations: 10}|f8c592e80d20278ed32cad246d5639454749c6e476a355f469a097b10eead8f9db4dd4c086556907db88c6b0b1931781fee6c738525dee22f678b30463c6c1db"
+            })
+    void otherHashesAreChecked(String algorithm, String stored) throws PasswordFileException {
+        PasswordHash hash =
+                PasswordHash.parse(
+                        Hashes.of(
+                                        Json.parse(algorithm),
+                                        "ann",
+                                        ByteString.copyFromUtf8("12345678"),
+                                        stored)
+                                .orElseThrow());
+
+        assertTrue(hash.matches("secret".getBytes(UTF_8)));
+        assertFalse(hash.matches("Secret".getBytes(UTF_8)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "not json",
+                "{\"version\": \"4.2\"}",
+                "{\"version\": \"4.4\", \"blacklist\": 1}"
+            })
+    void somethingElseIsRefused(String text) {
+        String message = assertThrows(Problem.class, () -> read(text.getBytes(UTF_8))).getMessage();
+        assertTrue(message.startsWith("export can't be read as an export of EMQX"), message);
+    }
+
+    @Test
+    void anArchiveThatIsCutShortIsRefused() throws IOException {
+        byte[] whole = Imported.sample("emqx/export.tar.gz");
+        for (int length = 1; length < whole.length - 100; length += 37) {
+            byte[] cut = Arrays.copyOf(whole, length);
+            assertThrows(Problem.class, () -> read(cut));
+        }
+    }
+
+    @Test
+    void anArchiveHasNoOtherFileRead() throws IOException {
+        Path other = Files.writeString(out.resolve("other.conf"), "a = 1");
+        byte[] export =
+                EmqxFuzzTest.archive(
+                        "cluster.hocon", ("include file(\"" + other + "\")").getBytes(UTF_8));
+
+        String message = assertThrows(Problem.class, () -> read(export)).getMessage();
+        assertTrue(message.contains("cluster.hocon includes"), message);
+    }
+}
