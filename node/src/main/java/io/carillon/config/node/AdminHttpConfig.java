@@ -14,6 +14,8 @@ import java.util.Optional;
  *     several on one host may be configured without it
  */
 public record AdminHttpConfig(BindAddress bind, boolean chosen, int requestRate) {
+    private static final String STANDARD = "127.0.0.1:8480";
+
     public static final KeyGroup KEYS = new KeyGroup();
 
     static final Key<Boolean> ENABLED =
@@ -27,7 +29,7 @@ public record AdminHttpConfig(BindAddress bind, boolean chosen, int requestRate)
             KEYS.of(
                     "admin.http.bind",
                     Types.BIND,
-                    "127.0.0.1:8480",
+                    STANDARD,
                     "HOST:PORT of both; if it is not set and the default port is taken, a free one");
 
     static final Key<Integer> REQUEST_RATE =
@@ -39,8 +41,8 @@ public record AdminHttpConfig(BindAddress bind, boolean chosen, int requestRate)
 
     /** Empty if it is switched off. */
     static Optional<AdminHttpConfig> from(Values values, BindAddress grpc) {
-        boolean chosen = values.isGiven(BIND.path());
         BindAddress bind = values.get(BIND);
+        boolean chosen = !bind.toString().equals(STANDARD);
         if (!chosen && grpc.isLoopback()) { // nodes that keep apart on one host do so here, too
             bind = new BindAddress(grpc.host(), grpc.port() == 0 ? 0 : bind.port());
         }

@@ -1,7 +1,6 @@
 package io.carillon.api.cli.importer.acl;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A rule about one action and one filter.
@@ -13,8 +12,15 @@ public record AccessRule(
         Who who, boolean allows, Action action, String filter, int maxQos, boolean retain) {
     /** What a client does with a topic. */
     public enum Action {
-        PUBLISH,
-        SUBSCRIBE
+        PUBLISH("publish"),
+        SUBSCRIBE("subscribe");
+
+        /** As in a file of rules. */
+        final String word;
+
+        Action(String word) {
+            this.word = word;
+        }
     }
 
     /**
@@ -78,10 +84,6 @@ public record AccessRule(
         String whom =
                 (who.user.isEmpty() ? "" : " for user " + who.user)
                         + (who.client.isEmpty() ? "" : " for client " + who.client);
-        return (allows ? "allow " : "deny ")
-                + action.name().toLowerCase(Locale.ROOT)
-                + " "
-                + filter
-                + whom;
+        return (allows ? "allow " : "deny ") + action.word + " " + filter + whom;
     }
 }

@@ -6,7 +6,6 @@ import io.carillon.api.text.YamlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,7 +46,7 @@ public final class AclYaml {
 
     private static Map<String, Object> item(AccessRule rule, Set<String> users) {
         Map<String, Object> item = new LinkedHashMap<>();
-        item.put(rule.allows() ? "allow" : "deny", rule.action().name().toLowerCase(Locale.ROOT));
+        item.put(rule.allows() ? "allow" : "deny", rule.action().word);
         item.put("topics", rule.filter());
         if (!rule.who().user().isEmpty()) {
             item.put("user", new ArrayList<>(users));

@@ -81,7 +81,6 @@ sealed interface Term {
     }
 
     private IllegalArgumentException unexpected(String expected) {
-        return new IllegalArgumentException(
-                "a record has " + getClass().getSimpleName() + " in place of " + expected);
+        return new IllegalArgumentException("a record has something else in place of " + expected);
     }
 }
