@@ -106,7 +106,7 @@ final class DistributionIT {
                 jars("netty-").stream()
                         .map(jar -> jar.getFileName().toString())
                         .filter(name -> !name.startsWith("netty-tcnative-"))
-                        .map(name -> name.replaceFirst("^[a-z0-9-]*?-(?=\\d)", ""))
+                        .map(name -> name.replaceFirst("^[a-z0-9_-]*?-(?=\\d)", ""))
                         .map(name -> name.replaceFirst("(-linux-.*)?\\.jar$", ""))
                         .collect(Collectors.toSet());
         assertEquals(1, releases.size(), releases.toString());
@@ -127,10 +127,14 @@ final class DistributionIT {
                         "META-INF/native/libnetty_tcnative_linux_aarch_64.so",
                         "META-INF/native/libnetty_tcnative_linux_x86_64.so"),
                 nativesIn("netty-tcnative-"));
-        // Hazelcast's 50 KB are for Linux, too, and for what is switched off.
-        int ofHazelcast = nativesIn("hazelcast-").size();
-        assertEquals(
-                6 + ofHazelcast, nativesIn("").size(), "natives in all of lib: " + nativesIn(""));
+        assertEquals(2, nativesIn("netty-transport-native-io_uring-").size());
+        // Hazelcast's 50 KB are for Linux, too, and for what is switched off. Kafka's codecs come
+        // for all systems, 9 MB; node/package takes the others out.
+        int ofOthers = 0;
+        for (String library : List.of("hazelcast-", "zstd-jni-", "snappy-java-", "lz4-java-")) {
+            ofOthers += nativesIn(library).size();
+        }
+        assertEquals(8 + ofOthers, nativesIn("").size(), "natives in all of lib: " + nativesIn(""));
     }
 
     @Test
