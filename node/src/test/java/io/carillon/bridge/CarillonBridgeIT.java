@@ -242,6 +242,11 @@ final class CarillonBridgeIT {
         here.subscribe("a/#", 2);
         client(far).publish(Message.retained("a/b", "old", 2));
         assertEquals("old", here.receive().payload());
+        // Behind the bridge's acknowledgement, without which the old one is rightly sent again.
+        TestClient there = client(far);
+        there.subscribe("a/behind", 1);
+        client(near).publish(Message.of("a/behind", "", 1));
+        there.receive();
         assertEquals(0, far.terminate(), far.output());
         assertEquals(0, near.terminate(), near.output());
         try (BrokerProcess nearAgain = near.relaunch().awaitReady()) {

@@ -1,5 +1,6 @@
 package io.carillon.upgrade;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +20,7 @@ import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Loopback;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -169,8 +171,20 @@ final class OtherCarillonctlIT {
         ctl.expect(id + " +connected +" + other, "client", "list", "at-*");
         ctl.expect("Protocol +MQTT 5.0", "client", "show", id);
         ctl.expect(topic + " +" + id, "subscription", "match", topic);
-        ctl.expect("arrives|reaches", "explain", "-c", id, "-t", topic);
-        ctl.expect(7, "the only subscription of " + id, "explain", "-c", id, "-t", topic + "/x");
+        // A young cluster still evens out its leaders, and explain says so while one changes.
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(
+                        () -> {
+                            ctl.expect("arrives|reaches", "explain", "-c", id, "-t", topic);
+                            ctl.expect(
+                                    7,
+                                    "the only subscription of " + id,
+                                    "explain",
+                                    "-c",
+                                    id,
+                                    "-t",
+                                    topic + "/x");
+                        });
 
         ctl.expect("Published\\.", "publish", topic, "warm");
         assertEquals(Message.of(topic, "warm", 1), client.receive());
