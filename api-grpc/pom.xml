@@ -14,6 +14,8 @@
   <description>The gRPC admin API, the port that a broker implements for it, carillonctl, and the reader of certificates and keys</description>
 
   <properties>
+    <!-- That of the toolchain. -->
+    <java.command>java</java.command>
     <!-- picocli sets the fields of commands. -->
     <errorprone.moduleOptions>-XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.ParentCommand,picocli.CommandLine.Parameters,picocli.CommandLine.Option,picocli.CommandLine.Mixin</errorprone.moduleOptions>
   </properties>
@@ -143,7 +145,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>--sun-misc-unsafe-memory-access=allow</argument>
                 <argument>-classpath</argument>
@@ -223,4 +225,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Where Maven itself runs on 25 there is no toolchain, and the PATH may have another Java. -->
+    <profile>
+      <id>maven-on-25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <java.command>${java.home}/bin/java</java.command>
+      </properties>
+    </profile>
+  </profiles>
 </project>
