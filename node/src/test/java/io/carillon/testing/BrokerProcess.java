@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -64,7 +65,7 @@ public final class BrokerProcess implements AutoCloseable {
     private final CompletableFuture<String> firstLine = new CompletableFuture<>();
     private final CompletableFuture<String> readyLine = new CompletableFuture<>();
 
-    private volatile boolean leaked;
+    private final List<String> leaks = new CopyOnWriteArrayList<>();
 
     private BrokerProcess(
             List<String> program, Path dataDir, List<String> settings, Process process) {
@@ -231,8 +232,8 @@ public final class BrokerProcess implements AutoCloseable {
                 throw new AssertionError("the broker does not end:\n" + output());
             }
             reader.join();
-            if (leaked) {
-                throw new AssertionError("the broker has leaked buffers:\n" + output());
+            if (!leaks.isEmpty()) {
+                throw new AssertionError("the broker has leaked buffers: " + leaks);
             }
             return process.exitValue();
         } catch (InterruptedException e) {
@@ -257,7 +258,9 @@ public final class BrokerProcess implements AutoCloseable {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 keep(line);
                 firstLine.complete(line);
-                leaked |= line.contains(LEAK) && !line.contains(NOT_OURS);
+                if (line.contains(LEAK) && !line.contains(NOT_OURS)) {
+                    leaks.add(line);
+                }
                 int start = line.indexOf(READY);
                 if (start >= 0) {
                     readyLine.complete(line.substring(start));
