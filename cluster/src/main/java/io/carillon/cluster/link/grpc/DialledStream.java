@@ -87,6 +87,9 @@ final class DialledStream implements PeerConnection {
         }
         closed = true;
         end.listenNoMore();
+        // Frames that nobody asks for would stay in gRPC's buffers once the peer has ended the
+        // call.
+        call.request(Integer.MAX_VALUE);
         if (last == null) {
             channel.shutdownNow();
         } else {
