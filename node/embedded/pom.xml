@@ -180,6 +180,10 @@
                   <resource>META-INF/LICENSE</resource>
                   <file>${project.basedir}/../../LICENSE</file>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                  <file>${project.basedir}/NOTICE</file>
+                </transformer>
               </transformers>
             </configuration>
           </execution>
