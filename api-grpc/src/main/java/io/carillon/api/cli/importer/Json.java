@@ -68,10 +68,11 @@ public final class Json {
         };
     }
 
-    /** The first line of what the library says, without the name of its exception. */
+    /** The first line of what the library says, without its advice to programmers. */
     public static String cause(JsonParseException error) {
         Throwable cause = Objects.requireNonNullElse(error.getCause(), error);
-        return String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+        String line = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+        return line.replaceFirst("^Use JsonReader.* to accept ", "");
     }
 
     private static JsonParseException wrong(String field, String expected) {

@@ -118,13 +118,20 @@ final class DynamicSecurity {
     }
 
     private List<JsonObject> rolesOfGroup(String name) {
-        return namedRoles(groups.getOrDefault(name, new JsonObject()));
+        return namedRoles(named("group", name, groups));
     }
 
     private List<JsonObject> namedRoles(JsonObject holder) {
         return byPriority(Json.objects(holder, "roles"), "rolename").stream()
-                .map(each -> roles.getOrDefault(Json.text(each, "rolename"), new JsonObject()))
+                .map(each -> named("role", Json.text(each, "rolename"), roles))
                 .toList();
+    }
+
+    private JsonObject named(String kind, String name, Map<String, JsonObject> defined) {
+        if (!name.isEmpty() && !defined.containsKey(name)) {
+            findings.leftOut(kind, name, "is named, and the file does not define it");
+        }
+        return defined.getOrDefault(name, new JsonObject());
     }
 
     private static List<JsonObject> byPriority(List<JsonObject> items, String name) {

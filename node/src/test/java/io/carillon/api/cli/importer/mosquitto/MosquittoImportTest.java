@@ -146,6 +146,31 @@ final class MosquittoImportTest {
     }
 
     @Test
+    void rolesAndGroupsThatAreNotDefinedAreReported() {
+        ImportPlan plan = new ImportPlan();
+        DynamicSecurity.read(
+                "d.json",
+                "{'anonymousGroup': 'Guests', 'clients': [{'username': 'ann', 'roles': [{'rolename': 'gone'}]}]}"
+                        .replace('\'', '"'),
+                plan);
+
+        Imported imported = new Imported(plan, Path.of("unwritten"));
+        assertEquals(List.of("Guests"), imported.names(Outcome.LEFT_OUT, "group"));
+        assertEquals(List.of("gone"), imported.names(Outcome.LEFT_OUT, "role"));
+    }
+
+    @Test
+    void malformedJsonIsRefusedWithItsPlace() {
+        Problem problem =
+                assertThrows(
+                        Problem.class,
+                        () -> DynamicSecurity.read("d.json", "{} {}", new ImportPlan()));
+        assertTrue(
+                problem.getMessage().contains("plugin: malformed JSON at line 1"),
+                problem.getMessage());
+    }
+
+    @Test
     void sessionsComeWithoutThoseOfBridgesAndWithoutUnprovenNames() throws IOException {
         copy("mosquitto.db");
         Imported imported = read("connection up\naddress example.org\ntopic a");
