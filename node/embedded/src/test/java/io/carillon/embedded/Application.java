@@ -4,6 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.eclipse.paho.mqttv5.client.MqttConnectionOptions;
 import org.eclipse.paho.mqttv5.common.MqttMessage;
@@ -11,9 +13,15 @@ import org.eclipse.paho.mqttv5.common.packet.MqttProperties;
 
 /** The program that {@link ApplicationIT} runs: uses a broker, and prints what it sees. */
 final class Application {
+    /**
+     * Paho prints a line for each PUBREL, at a time of its own. Held, or its level is forgotten.
+     */
+    private static final Logger PAHO = Logger.getLogger("org.eclipse.paho");
+
     private Application() {}
 
     static void main(String[] arguments) throws Exception {
+        PAHO.setLevel(Level.WARNING);
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         Map<Object, Object> properties = Map.copyOf(System.getProperties());
         try (Carillon broker = Carillon.start(Map.of("acl.file", arguments[0]))) {

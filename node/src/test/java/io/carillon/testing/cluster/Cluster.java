@@ -1,6 +1,7 @@
 package io.carillon.testing.cluster;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -182,6 +183,7 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(ClusterNode::close);
+        // All end, also if one has something to report.
+        assertAll(nodes.stream().map(node -> node::close));
     }
 }
