@@ -11,6 +11,8 @@ import mqtt from 'mqtt';
 import { launch } from '../chromium.mjs';
 
 const LAUNCHER = fileURLToPath(new URL('../../../../target/carillon/bin/carillon-cluster', import.meta.url));
+/** Options of Java with which nodes that live for a minute take least processor time. */
+const SHORT_LIFE = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 const ROLES = ['read', 'operate', 'admin'];
 
 export const tokenOf = (role) => `token-of-${role}`;
@@ -50,7 +52,8 @@ export class Plant {
       'bridges.cloud.topics=export/# out 1 "" cloud/',
     ];
     const options = ['--base-dir', this.folder, '--host', this.host, ...settings.flatMap((each) => ['--set', each])];
-    this.#launcher = spawn(LAUNCHER, options, { stdio: ['ignore', 'pipe', 'inherit'] });
+    const env = { ...process.env, CARILLON_JAVA_OPTS: SHORT_LIFE };
+    this.#launcher = spawn(LAUNCHER, options, { env, stdio: ['ignore', 'pipe', 'inherit'] });
     let said = '';
     await new Promise((resolve, reject) => {
       this.#launcher.on('exit', () => reject(new Error(`the cluster did not start: ${said}`)));

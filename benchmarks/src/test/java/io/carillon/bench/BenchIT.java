@@ -8,25 +8,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every scenario runs against the node's distribution and finds no fault. */
+/** Every scenario runs against one node of the distribution, and finds no fault. */
 final class BenchIT {
     @TempDir Path folder;
 
-    private BenchBroker broker;
+    private static BenchBroker broker;
 
-    @BeforeEach
-    void startBroker() throws IOException {
-        broker = BenchBroker.start(folder.resolve("data"), List.of());
+    @BeforeAll
+    static void startBroker(@TempDir Path data) throws IOException {
+        broker = BenchBroker.start(data, List.of());
     }
 
-    @AfterEach
-    void killBroker() {
+    @AfterAll
+    static void killBroker() {
         broker.close();
     }
 

@@ -133,6 +133,7 @@ final class AotTraining {
     /** A durable client subscribes and publishes to itself. */
     private static void publish(InetSocketAddress address, byte clientId) throws IOException {
         try (Socket client = new Socket(address.getAddress(), address.getPort())) {
+            client.setTcpNoDelay(true); // else each message waits 40 ms behind the PUBACK before it
             OutputStream out = client.getOutputStream();
             InputStream in = client.getInputStream();
             out.write(bytes(CONNECT));
