@@ -36,7 +36,8 @@ COPY --from=build /image/ /
 COPY docker/health docker/hello /opt/carillon/bin/
 COPY docker/carillon.yaml /etc/carillon/carillon.yaml
 # What Java keeps for faster starts belongs to this Java, this folder and these options: so it is made here.
-RUN carillon --make-aot cluster \
+# Under emulation a cluster may not come up in time.
+RUN { carillon --make-aot cluster || carillon --make-aot; } \
     && carillonctl --help >/dev/null \
     && mkdir /var/lib/carillon \
     && chown 10001:10001 /var/lib/carillon
