@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The whole configuration of a node: read once, valid, immutable. A plain key is asked for by
@@ -163,6 +164,13 @@ public record CarillonConfig(
                 texts.put(key.path(), text(key));
             }
         }
+        // One node at a time runs a bridge or a sink's queue for all, by its own configuration.
+        texts.put("bridges", new TreeSet<>(bridges.keySet()).toString());
+        bridges.forEach(
+                (name, each) -> texts.put("bridges." + name + ".topics", each.topics().toString()));
+        texts.put("sinks", new TreeSet<>(sinks.keySet()).toString());
+        sinks.forEach(
+                (name, each) -> texts.put("sinks." + name + ".topics", each.topics().toString()));
         return texts;
     }
 

@@ -224,6 +224,27 @@ final class ClusterConfigTest {
         assertEquals(config.config(), Configs.read(config.toYaml()));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "cluster.replicas=1 | cluster.replicas | 1",
+                "auth.takeover=any | auth.takeover | any",
+                "mqtt.maxTopicBytes=100 | mqtt.maxTopicBytes | 100",
+                "mqtt.maxSubscriptionsPerClient=5 | mqtt.maxSubscriptionsPerClient | 5",
+                "mqtt.sessions.maxBytesPerUser=1MiB | mqtt.sessions.maxBytesPerUser | 1MiB",
+                "node.name=n2 | sinks | []",
+                "sinks.s.topics=a/#;sinks.s.http.url=http://h | sinks | [s]",
+                "sinks.s.topics=a/#,b;sinks.s.http.url=http://h | sinks.s.topics | [a/#, b]",
+                "node.name=n2 | bridges | []",
+                "bridges.b.topics=a/#;bridges.b.remotes=h:1 | bridges | [b]",
+                "bridges.b.topics=a/# in;bridges.b.remotes=h:1 | bridges.b.topics | [a/# in 0]"
+            })
+    void whatOneNodeAppliesForAllIsCompared(String sets, String key, String text)
+            throws ConfigException {
+        assertEquals(text, clustered(sets.split(";")).clusterWide().get(key));
+    }
+
     private static CarillonConfig clustered(String... sets) throws ConfigException {
         return Configs.read(
                 "",

@@ -45,7 +45,7 @@ public record AuthConfig(
                             + " also with more behind a character like -)");
 
     static final Key<TakeoverPolicy> TAKEOVER =
-            KEYS.of(
+            KEYS.clusterWide(
                     "auth.takeover",
                     Types.choice(TakeoverPolicy.class),
                     "same-user",

@@ -136,7 +136,7 @@ public final class MqttKeys {
                     "Largest packet that clients may send");
 
     public static final Key<Integer> MAX_TOPIC_BYTES =
-            KEYS.of(
+            KEYS.clusterWide(
                     "mqtt.maxTopicBytes",
                     Types.integer(64, 65_535),
                     "4096",
@@ -256,7 +256,7 @@ public final class MqttKeys {
                     "Longest life of a session whose client is away; never for no limit");
 
     public static final Key<Integer> MAX_SUBSCRIPTIONS_PER_CLIENT =
-            KEYS.of(
+            KEYS.clusterWide(
                     "mqtt.maxSubscriptionsPerClient",
                     Types.integer(1, 10_000_000),
                     "10000",
@@ -271,7 +271,7 @@ public final class MqttKeys {
                             + " are refused; by default at most half of the heap");
 
     public static final Key<Long> SESSIONS_MAX_BYTES_PER_USER =
-            KEYS.of(
+            KEYS.clusterWide(
                     "mqtt.sessions.maxBytesPerUser",
                     Units.orWord("off", 0, Units.bytes("1KiB", "1024TiB")),
                     "off",
