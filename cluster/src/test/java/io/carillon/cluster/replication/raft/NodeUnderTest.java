@@ -9,7 +9,9 @@ import io.carillon.cluster.replication.raft.group.GroupConfiguration;
 import io.carillon.cluster.replication.raft.group.LeaderListener;
 import io.carillon.cluster.replication.raft.group.RaftHost;
 import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.loop.ManualLoop;
+import io.carillon.storage.Space;
 import io.carillon.storage.memory.MemoryStore;
 import java.util.Comparator;
 import java.util.List;
@@ -22,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** One node of a simulated cluster: a disk that stays, and all else that a crash takes away. */
 final class NodeUnderTest {
     private static final Comparator<ShardId> BY_NUMBER = Comparator.comparingInt(ShardId::number);
+    private static final List<Space> SPACES = List.of(RaftLog.SPACE, SimMachine.SPACE);
 
     private final int number;
     private final Simulation simulation;
-    private MemoryStore store = new MemoryStore(List.of(RaftLog.SPACE, SimMachine.SPACE));
+    private MemoryStore store = new MemoryStore(SPACES);
     private ManualLoop loop;
     private ManualLoop committer;
     private @Nullable RaftLog<Op> log;
@@ -126,10 +129,10 @@ final class NodeUnderTest {
         return isUp() && store.failure() != null;
     }
 
-    /** No fault that there is here makes copies differ. */
+    /** No fault makes copies differ while disks keep what they have synced. */
     void checkCopies() {
         if (isUp() && log().diverged() > 0) {
-            simulation.bad("node " + number + " had a copy that differed");
+            simulation.unsafe("node " + number + " had a copy that differed");
         }
     }
 
@@ -140,10 +143,27 @@ final class NodeUnderTest {
         store = store.crash(random.nextInt(store.unsyncedBatches() + 1));
     }
 
+    /** Its disk lacks the state of a shard that it has a replica of. */
+    boolean isBeingFilled() {
+        return machines.keySet().stream()
+                .map(shard -> StoredGroup.read(store, shard))
+                .anyMatch(stored -> stored != null && stored.applied() == StoredGroup.INSTALLING);
+    }
+
+    MemoryStore snapshot() {
+        return DiskSnapshot.of(store, SPACES);
+    }
+
+    /** It ends, and its disk is as it was at that snapshot. */
+    void restore(MemoryStore snapshot) {
+        log = null;
+        store = snapshot;
+    }
+
     /** Another disk takes the place of the one that there was. */
     void wipe(Random random) {
         log = null;
-        store = new MemoryStore(List.of(RaftLog.SPACE, SimMachine.SPACE));
+        store = new MemoryStore(SPACES);
         diskSeed = random.nextLong();
     }
 

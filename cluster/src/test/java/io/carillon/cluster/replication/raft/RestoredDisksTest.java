@@ -90,6 +90,33 @@ class RestoredDisksTest {
         assertTrue(follower.has("b1") && follower.has("b3") && follower.has("c"));
     }
 
+    /** Its log is then not the beginning of the leader's, as it was when it answered. */
+    @Test
+    void alsoIfEntriesOfAnEarlierLeaderAreBackInTheirPlace() {
+        TestGroup.Node former = trio.leader();
+        append("a");
+        trio.pass(500);
+        trio.silent.add(former.number);
+        former.append("never committed");
+        trio.pass(ELECTION_MILLIS);
+        MemoryStore snapshot = former.snapshot();
+        TestGroup.Node leader = trio.leader();
+        append("b1", "b2", "b3");
+        trio.silent.clear();
+        trio.pass(ELECTION_MILLIS);
+        assertTrue(former.has("b3"));
+
+        former.store = snapshot;
+        former.restart();
+        trio.pass(500);
+        append("c");
+        trio.pass(500);
+
+        assertEquals(leader, trio.leader());
+        assertTrue(former.has("b1") && former.has("b3") && former.has("c"));
+        assertFalse(former.has("never committed"));
+    }
+
     private static boolean isVoid(TestGroup.Node node) {
         StoredGroup stored = StoredGroup.read(node.store, TestGroup.SHARD);
         return stored != null && stored.applied() == StoredGroup.INSTALLING;

@@ -10,6 +10,7 @@ import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.cluster.replication.raft.group.ReplicaStats;
 import io.carillon.cluster.replication.raft.store.StoredGroup;
 import io.carillon.loop.ManualClock;
+import io.carillon.storage.memory.MemoryStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,7 +35,8 @@ final class Simulation {
     private static final int SETTLE_MILLIS = 16_000;
 
     private final Random random;
-    private final boolean safe;
+    private final Disks disks;
+    private final RaftSettings settings;
     private final ManualClock clock = new ManualClock(0);
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final List<NodeUnderTest> nodes = new ArrayList<>();
@@ -46,6 +48,7 @@ final class Simulation {
     private final VoterChanges reseats;
     private boolean chaos = true;
     private boolean load = true;
+    private boolean isSafetyOwed = true;
     private long eventOrder;
     private long operations;
     private long trace = 17;
@@ -53,6 +56,19 @@ final class Simulation {
     private long installs;
     private long comparisons;
     private long wipes;
+
+    /** What can be relied on of the disks. */
+    enum Disks {
+        /** They keep what they have synced, or are replaced. */
+        SOUND,
+        /** Nodes answer before the sync. That breaks Raft, and has to be noticed. */
+        UNAWAITED,
+        /**
+         * They also go back to earlier states, in the midst of other faults. Anything may be lost
+         * by that, but all replicas have to come together again.
+         */
+        RESTORED
+    }
 
     private record Event(long atMillis, long order, Runnable run) implements Comparable<Event> {
         @Override
@@ -80,9 +96,10 @@ final class Simulation {
             long comparisons,
             List<String> bad) {}
 
-    private Simulation(long seed, boolean safe) {
+    private Simulation(long seed, Disks disks) {
         this.random = new Random(seed);
-        this.safe = safe;
+        this.disks = disks;
+        this.settings = settings(seed % 4 == 3);
         this.reseats = new VoterChanges(random, nodes, SHARDS);
         for (int shard = 0; shard < SHARDS; shard++) {
             acknowledged.add(new HashSet<>());
@@ -90,8 +107,8 @@ final class Simulation {
     }
 
     /** Runs so many seconds of chaos, then lets the cluster come to rest and checks it. */
-    static Outcome run(long seed, int seconds, boolean safe) {
-        Simulation simulation = new Simulation(seed, safe);
+    static Outcome run(long seed, int seconds, Disks disks) {
+        Simulation simulation = new Simulation(seed, disks);
         try {
             simulation.runAll(seconds);
         } catch (RuntimeException e) {
@@ -144,10 +161,17 @@ final class Simulation {
         }
     }
 
+    /** What Raft rules out as long as no disk forgets. */
+    void unsafe(String what) {
+        if (isSafetyOwed) {
+            bad(what);
+        }
+    }
+
     void leads(ShardId shard, Epoch epoch, int node) {
         Integer other = leaders.putIfAbsent(shard + " " + epoch, node);
         if (other != null && other != node) {
-            bad(shard + " has two leaders in " + epoch + ": " + other + " and " + node);
+            unsafe(shard + " has two leaders in " + epoch + ": " + other + " and " + node);
         }
     }
 
@@ -158,17 +182,17 @@ final class Simulation {
     void checkAcknowledged(ShardId shard, Map<Long, Long> state, String whose) {
         Set<Long> there = new HashSet<>(state.values());
         if (there.size() < state.size()) {
-            bad(shard + ": an operation is there twice at " + whose);
+            unsafe(shard + ": an operation is there twice at " + whose);
         }
         long missing =
                 acknowledged.get(shard.number()).stream().filter(op -> !there.contains(op)).count();
         if (missing > 0) {
-            bad(shard + ": " + missing + " acknowledged are missing at " + whose);
+            unsafe(shard + ": " + missing + " acknowledged are missing at " + whose);
         }
         long place = 0;
         for (long each : state.keySet()) {
             if (each != place++) {
-                bad(shard + ": place " + (place - 1) + " is empty at " + whose);
+                unsafe(shard + ": place " + (place - 1) + " is empty at " + whose);
                 return;
             }
         }
@@ -214,7 +238,7 @@ final class Simulation {
     }
 
     private void boot(NodeUnderTest node) {
-        RaftLog<Op> log = node.boot(settings(), safe);
+        RaftLog<Op> log = node.boot(settings, disks != Disks.UNAWAITED);
         if (!log.disk().equals(node.voter().disk())) {
             bad("node " + node.number() + " has another disk than the one in it");
         }
@@ -224,12 +248,17 @@ final class Simulation {
         }
     }
 
-    private static RaftSettings settings() {
+    /**
+     * Short logs are cut all the time, but the snapshots that follow hide a follower that hangs.
+     */
+    private static RaftSettings settings(boolean longLogs) {
         return new RaftSettings(
                 new SyncPolicy.Always(),
                 new RaftSettings.Timing(200, 600, 2_000),
                 new RaftSettings.Bounds(1 << 20, 4 << 20, 300, 500),
-                new RaftSettings.Retention(60, 20_000, 5_000, 400, 1 << 20),
+                longLogs
+                        ? new RaftSettings.Retention(50_000, 64 << 20, 600_000, 400, 1 << 20)
+                        : new RaftSettings.Retention(60, 20_000, 5_000, 400, 1 << 20),
                 new RaftSettings.Comparison(1_000, 1 << 30));
     }
 
@@ -249,9 +278,11 @@ final class Simulation {
         if (!chaos) {
             return;
         }
-        int what = random.nextInt(safe ? 18 : 5); // what shows an unsafe disk soon
+        int what = random.nextInt(disks == Disks.UNAWAITED ? 5 : 18); // what shows it soon
         NodeUnderTest any = nodes.get(random.nextInt(NODES));
-        if (what == 10) {
+        if (disks == Disks.RESTORED && what >= 13) {
+            restoreLater(any);
+        } else if (what == 10) {
             any.pauseUntil(clock.millis() + random.nextInt(4_000));
         } else if (what == 11) {
             any.hangDiskUntil(clock.millis() + random.nextInt(6_000));
@@ -289,6 +320,22 @@ final class Simulation {
             node.wipe(random);
             at(50 + random.nextInt(1_000), () -> restart(node));
         }
+    }
+
+    private void restoreLater(NodeUnderTest node) {
+        if (!node.isUp() || node.hasFailedStore() || node.isBeingFilled()) {
+            return;
+        }
+        MemoryStore snapshot = node.snapshot();
+        at(
+                random.nextInt(5_000),
+                () -> {
+                    if (chaos) {
+                        isSafetyOwed = false;
+                        node.restore(snapshot);
+                        at(50 + random.nextInt(1_000), () -> restart(node));
+                    }
+                });
     }
 
     private void restart(NodeUnderTest node) {

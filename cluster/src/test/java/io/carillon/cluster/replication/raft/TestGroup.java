@@ -17,7 +17,6 @@ import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.storage.Batch;
-import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.memory.MemoryStore;
 import java.util.ArrayList;
@@ -171,20 +170,7 @@ final class TestGroup {
 
         /** What the disk has now, to be put in its place later. */
         MemoryStore snapshot() {
-            List<Space> spaces = List.of(RaftLog.SPACE, SPACE, LATER);
-            MemoryStore copy = new MemoryStore(spaces);
-            try (Batch batch = copy.newBatch()) {
-                for (Space space : spaces) {
-                    try (Cursor cursor = store.cursor(space)) {
-                        for (boolean more = cursor.seek(new byte[0]); more; more = cursor.next()) {
-                            batch.put(space, cursor.key(), cursor.value());
-                        }
-                    }
-                }
-                copy.write(batch);
-                copy.sync();
-            }
-            return copy;
+            return DiskSnapshot.of(store, List.of(RaftLog.SPACE, SPACE, LATER));
         }
 
         /** Comes back with what the disk had. */

@@ -99,9 +99,21 @@ final class MessageReceiver {
             install.want((GroupMember) request.getSender());
         } else if (isOfAnotherHistory(request)) {
             isVoid.accept(request.getTerm());
+        } else if (wouldUncommit(request)) {
+            node.handle(heartbeat(request, ticketOf(request)));
+            answerHas(request, node.commitIndex());
         } else {
             takeCurrent(request);
         }
+    }
+
+    /**
+     * If the leader has committed more, MicroRaft takes the end of its request for the commit
+     * index, even if that is less than before.
+     */
+    private boolean wouldUncommit(AppendEntriesRequest request) {
+        long end = request.getPreviousLogIndex() + request.getLogEntries().size();
+        return end < node.commitIndex() && node.commitIndex() < request.getCommitIndex();
     }
 
     /**
@@ -226,14 +238,16 @@ final class MessageReceiver {
         LeaderState leader = node.state().leaderState();
         @Nullable FollowerState follower =
                 leader == null ? null : leader.getFollowerStateOrNull(refusal.getSender());
-        if (follower == null || refusal.getTerm() != node.term()) {
+        if (follower == null
+                || refusal.getTerm() != node.term()
+                || refusal.getExpectedNextIndex() != follower.nextIndex()) {
             return refusal;
         }
-        // Its disk may have lost what it had acknowledged; MicroRaft would not go back behind that.
-        follower.matchIndex(Math.min(follower.matchIndex(), lastLogIndex));
+        // MicroRaft would not go back behind what was acknowledged. But a disk may have lost that,
+        // and have an earlier leader's entries in its place: no part of the log is known to match.
+        follower.matchIndex(0);
         long next = lastLogIndex + 2; // one is taken off
-        if (refusal.getExpectedNextIndex() != follower.nextIndex()
-                || next >= follower.nextIndex()) {
+        if (next >= follower.nextIndex()) {
             return refusal;
         }
         follower.nextIndex(next);

@@ -39,6 +39,10 @@ public final class SnapshotInstall {
     private final InstantSource clock;
     private final long patienceMillis;
     private @Nullable GroupMember source;
+
+    /** A transfer ends with its leader's term: the next one may give its number to another. */
+    private int sourceTerm;
+
     private long transfer;
     private int nextPart;
     private long askedAtMillis;
@@ -85,8 +89,9 @@ public final class SnapshotInstall {
 
     /** Asks the leader for the state, unless that is under way. */
     public void want(GroupMember leader) {
-        if (!leader.equals(source)) {
+        if (!leader.equals(source) || sourceTerm != node.term()) {
             source = leader;
+            sourceTerm = node.term();
             begin(0);
         } else if (clock.millis() - askedAtMillis >= patienceMillis) {
             ask(leader);
@@ -95,7 +100,7 @@ public final class SnapshotInstall {
 
     /** The leader, or who was it lately, sends a part. */
     public void take(GroupMember from, Message.Part part) {
-        if (part.term() < node.term() || !from.equals(source)) {
+        if (part.term() < node.term() || part.term() != sourceTerm || !from.equals(source)) {
             return;
         }
         if (part.part() == 0 && part.transfer() != transfer) {
