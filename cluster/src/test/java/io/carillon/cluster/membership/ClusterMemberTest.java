@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.hazelcast.core.Hazelcast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +162,9 @@ class ClusterMemberTest {
         NODES.get(2).close();
         await("one alone is no majority", () -> !one.members().hasMajority());
         one.put("said alone", "1");
+        // Closing does not wait long for Hazelcast, and here no process ends with it.
+        String former = "node-2@" + PORTS.get(1);
+        await(former + " has ended", () -> Hazelcast.getHazelcastInstanceByName(former) == null);
         NODES.set(1, RealNode.start(settings(card(2, 2), PORTS.get(1))));
         await("two are a majority", () -> one.members().hasMajority());
         awaitView(NODES.get(1), one, one.own.entries);
