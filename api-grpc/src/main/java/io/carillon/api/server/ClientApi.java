@@ -2,8 +2,6 @@ package io.carillon.api.server;
 
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
-import io.carillon.api.between.ClientParts;
-import io.carillon.api.between.Coverage;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Client;
@@ -25,9 +23,7 @@ import io.carillon.api.v1.ListQueueResponse;
 import io.carillon.api.v1.PurgeQueueRequest;
 import io.carillon.api.v1.PurgeQueueResponse;
 import io.grpc.stub.StreamObserver;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** Clients, their sessions and queues. */
 final class ClientApi extends ClientServiceImplBase {
@@ -73,17 +69,17 @@ final class ClientApi extends ClientServiceImplBase {
     }
 
     private Client find(String clientId) throws Refused {
-        NodeFanOut.Said said = nodes.ask(ClientPage.question(List.of(clientId), ALL)).understood();
-        ClientJoin parts = new ClientJoin();
-        Set<Integer> led = new HashSet<>();
-        for (NodeAnswer answer : said.answers().values()) {
-            ClientParts known = answer.getClientParts();
-            known.getClientsList().forEach(parts::add);
-            Coverage coverage = known.getCoverage();
-            led.addAll(coverage.getLedList());
-        }
-        if (led.isEmpty()) {
+        NodeFanOut.Said said =
+                nodes.askWhile(
+                                ClientPage.question(List.of(clientId), ALL),
+                                each -> each.refusals().isEmpty() && !hasLeader(each))
+                        .understood();
+        if (!hasLeader(said)) {
             throw nobodyLeads(clientId);
+        }
+        ClientJoin parts = new ClientJoin();
+        for (NodeAnswer answer : said.answers().values()) {
+            answer.getClientParts().getClientsList().forEach(parts::add);
         }
         List<Client> found = parts.all();
         if (!found.isEmpty()) {
@@ -104,6 +100,11 @@ final class ClientApi extends ClientServiceImplBase {
                         + clientId
                         + " is not connected and has no durable session; see who is there:"
                         + " carillonctl client list");
+    }
+
+    private static boolean hasLeader(NodeFanOut.Said said) {
+        return said.answers().values().stream()
+                .anyMatch(answer -> answer.getClientParts().getCoverage().getLedCount() > 0);
     }
 
     @Override
@@ -188,7 +189,7 @@ final class ClientApi extends ClientServiceImplBase {
 
     /** Asks the node that leads the shard of a client. */
     private NodeAnswer askLeader(String clientId, NodeQuestion.Builder question) throws Refused {
-        return nodes.askHolder(question.build(), nobodyLeads(checked(clientId)));
+        return nodes.askLeader(question.build(), nobodyLeads(checked(clientId)));
     }
 
     private static Refused nobodyLeads(String clientId) {

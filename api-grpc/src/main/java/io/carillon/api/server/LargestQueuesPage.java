@@ -72,7 +72,7 @@ final class LargestQueuesPage {
     private LargestQueues ask(int shard) throws Refused {
         FindLargestQueues question =
                 FindLargestQueues.newBuilder().setShard(shard).setConditions(request).build();
-        return nodes.askHolder(
+        return nodes.askLeader(
                         NodeQuestion.newBuilder().setFindLargestQueues(question).build(),
                         new Refused(
                                 Code.UNAVAILABLE,

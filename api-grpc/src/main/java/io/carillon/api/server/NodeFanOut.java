@@ -7,6 +7,7 @@ import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.grpc.Context;
 import io.grpc.Deadline;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Asks nodes, all at once. Blocks; on virtual threads. */
 final class NodeFanOut {
     private static final long TIMEOUT_MILLIS = 5_000;
+    private static final Duration REPEAT_AFTER = Duration.ofMillis(50);
 
     /**
      * The answers of all nodes, by their names.
@@ -39,6 +42,13 @@ final class NodeFanOut {
                 }
             }
             return this;
+        }
+
+        /** Whether each node has said that it is not the one to ask. */
+        private boolean isDeclinedByAll() {
+            return answers.isEmpty()
+                    && refusals.values().stream()
+                            .allMatch(refusal -> refusal.code() == Code.FAILED_PRECONDITION);
         }
     }
 
@@ -81,6 +91,25 @@ final class NodeFanOut {
         return new Said(answers, refusals);
     }
 
+    /**
+     * Asks all nodes again while their answers are of that kind. Gives up with the last ones after
+     * half of the time limit, so that a caller with a deadline still learns the reason.
+     */
+    Said askWhile(NodeQuestion question, Predicate<Said> tooEarly) {
+        Deadline end = Deadline.after(timeoutMillis() / 2, TimeUnit.MILLISECONDS);
+        Said said = ask(question);
+        while (tooEarly.test(said) && !end.isExpired() && !Context.current().isCancelled()) {
+            try {
+                Thread.sleep(REPEAT_AFTER);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+            said = ask(question);
+        }
+        return said;
+    }
+
     private static long timeoutMillis() {
         Deadline deadline = Context.current().getDeadline();
         return deadline == null
@@ -89,14 +118,21 @@ final class NodeFanOut {
     }
 
     /**
-     * Asks for what one node has: a connection, or the leadership of a shard. The others refuse
-     * with FAILED_PRECONDITION.
+     * Asks for what one node has, such as a connection. The others refuse with FAILED_PRECONDITION.
      *
      * @param nowhere thrown if all do
      * @throws Refused what that node says; UNAVAILABLE if it may be one that does not answer
      */
     NodeAnswer askHolder(NodeQuestion question, Refused nowhere) throws Refused {
-        Said said = ask(question);
+        return holdersAnswer(ask(question), nowhere);
+    }
+
+    /** The same for the leader of a shard. Waits while the shard goes from one to the next. */
+    NodeAnswer askLeader(NodeQuestion question, Refused nobodyLeads) throws Refused {
+        return holdersAnswer(askWhile(question, Said::isDeclinedByAll), nobodyLeads);
+    }
+
+    private static NodeAnswer holdersAnswer(Said said, Refused nowhere) throws Refused {
         for (NodeAnswer answer : said.answers().values()) {
             return answer;
         }

@@ -51,7 +51,7 @@ record RetainedScan(NodeFanOut nodes, String filter, int levels, boolean purge, 
                         .setPurge(purge)
                         .setLargest(largest)
                         .build();
-        return nodes.askHolder(
+        return nodes.askLeader(
                         NodeQuestion.newBuilder().setReadRetained(question).build(),
                         new Refused(
                                 Code.UNAVAILABLE,

@@ -10,15 +10,28 @@ import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.PurgeQueueResponse;
+import io.grpc.Context;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests what becomes of a question that one node can answer. */
 final class NodeFanOutTest {
+    private static final Code NOT_MINE = Code.FAILED_PRECONDITION;
     private static final Refused NOWHERE = new Refused(Code.UNAVAILABLE, "no node leads it");
 
-    /** Nodes that refuse with these codes, each; OK stands for an answer. */
-    private record Nodes(Code... codes) implements BrokerControl {
+    /**
+     * Three nodes that refuse with these codes; OK stands for an answer. The next three codes are
+     * for the next question, and the last three stay.
+     */
+    private record Nodes(AtomicInteger asked, Code... codes) implements BrokerControl {
+        Nodes(Code... codes) {
+            this(new AtomicInteger(), codes);
+        }
+
         @Override
         public String self() {
             return "0";
@@ -32,7 +45,8 @@ final class NodeFanOutTest {
         @Override
         public NodeAnswer ask(String node, NodeQuestion question, long timeoutMillis)
                 throws Refused {
-            Code code = codes[Integer.parseInt(node)];
+            int first = Math.min(asked.getAndIncrement() / 3 * 3, codes.length - 3);
+            Code code = codes[first + Integer.parseInt(node)];
             if (code != Code.OK) {
                 throw new Refused(code, "node " + node);
             }
@@ -58,27 +72,48 @@ final class NodeFanOutTest {
 
     @Test
     void whoHasItAnswers() throws Refused {
-        NodeAnswer answer = ask(Code.FAILED_PRECONDITION, Code.OK, Code.UNAVAILABLE);
+        NodeAnswer answer = ask(NOT_MINE, Code.OK, Code.UNAVAILABLE);
         assertEquals(7, answer.getQueuePurged().getDroppedMessages());
     }
 
     @Test
     void whoHasItRefuses() {
-        assertRefused("node 1", Code.UNAVAILABLE, Code.NOT_FOUND, Code.FAILED_PRECONDITION);
+        assertRefused("node 1", Code.UNAVAILABLE, Code.NOT_FOUND, NOT_MINE);
     }
 
     /** Who does not answer may have it: that is not the same as nobody. */
     @Test
     void nobodyIsKnownToHaveIt() {
-        assertRefused(
-                "node 2",
-                Code.FAILED_PRECONDITION,
-                Code.FAILED_PRECONDITION,
-                Code.DEADLINE_EXCEEDED);
-        assertRefused(
-                NOWHERE.getMessage(),
-                Code.FAILED_PRECONDITION,
-                Code.FAILED_PRECONDITION,
-                Code.FAILED_PRECONDITION);
+        assertRefused("node 2", NOT_MINE, NOT_MINE, Code.DEADLINE_EXCEEDED);
+        assertRefused(NOWHERE.getMessage(), NOT_MINE, NOT_MINE, NOT_MINE);
+    }
+
+    @Test
+    void aShardsNextLeaderIsWaitedFor() throws Refused {
+        Nodes nodes = new Nodes(NOT_MINE, NOT_MINE, NOT_MINE, NOT_MINE, Code.OK, NOT_MINE);
+        assertEquals(7, askLeader(nodes).getQueuePurged().getDroppedMessages());
+    }
+
+    /** It may have done what was asked. */
+    @Test
+    void aLeaderThatMayHaveHeardIsNotAskedAgain() {
+        Nodes nodes = new Nodes(NOT_MINE, Code.DEADLINE_EXCEEDED, NOT_MINE);
+        assertEquals("node 1", assertThrows(Refused.class, () -> askLeader(nodes)).getMessage());
+        assertEquals(3, nodes.asked().get());
+    }
+
+    @Test
+    void theWaitForALeaderEndsWithTheReason() {
+        Nodes nodes = new Nodes(NOT_MINE, NOT_MINE, NOT_MINE);
+        try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+                Context.CancellableContext call =
+                        Context.current().withDeadlineAfter(200, TimeUnit.MILLISECONDS, timer)) {
+            assertEquals(
+                    NOWHERE, assertThrows(Refused.class, () -> call.call(() -> askLeader(nodes))));
+        }
+    }
+
+    private static NodeAnswer askLeader(Nodes nodes) throws Refused {
+        return new NodeFanOut(nodes).askLeader(NodeQuestion.getDefaultInstance(), NOWHERE);
     }
 }
