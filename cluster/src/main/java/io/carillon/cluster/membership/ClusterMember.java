@@ -182,6 +182,7 @@ public final class ClusterMember {
                     refresh();
                     MissingNodes.watch(loop, members, settings);
                 });
+        StuckMigrations.watch(loop, members, hazelcast);
     }
 
     private void lifecycle(LifecycleEvent event) {

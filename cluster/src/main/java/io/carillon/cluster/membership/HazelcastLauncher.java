@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a member of Hazelcast's that asks the interceptor of sockets which it is configured with:
- * the community edition takes one and does not ask it. What that needs is inner to Hazelcast, and
- * used nowhere else.
+ * the community edition takes one and does not ask it. What that needs is inner to Hazelcast.
  */
 final class HazelcastLauncher extends DefaultNodeContext {
     private HazelcastLauncher() {}
