@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A part as a distributed map of its own. What would block runs on virtual threads. */
+/**
+ * A part as a distributed map of its own. Every call runs on a virtual thread: Hazelcast's
+ * asynchronous ones block too, for as long as a partition has no owner.
+ */
 final class HazelcastPart implements PartStore {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.cluster.membership");
     private static final int PAGE_ENTRIES = 1_000;
@@ -45,6 +48,10 @@ final class HazelcastPart implements PartStore {
 
     @Override
     public CompletionStage<Void> write(Map<String, byte[]> put, Set<String> removed) {
+        return blocking(() -> beginWrite(put, removed)).thenCompose(written -> written);
+    }
+
+    private CompletionStage<Void> beginWrite(Map<String, byte[]> put, Set<String> removed) {
         IMap<String, byte[]> target = map.get();
         CompletionStage<?> puts =
                 put.isEmpty() ? CompletableFuture.completedFuture(null) : target.setAllAsync(put);
@@ -61,7 +68,8 @@ final class HazelcastPart implements PartStore {
 
     @Override
     public CompletionStage<byte @Nullable []> get(String key) {
-        return map.get().getAsync(key).<byte @Nullable []>thenApply(value -> value);
+        return blocking(() -> map.get().getAsync(key))
+                .<byte @Nullable []>thenCompose(value -> value);
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +61,7 @@ public final class LookupMap extends Shared {
     /** Looks up an entry of another node's part; null if there is none. */
     public CompletionStage<byte @Nullable []> read(NodeId owner, String key) {
         loop.assertInside();
-        return attempt(() -> stores.of(owner).get(key));
+        return stores.of(owner).get(key);
     }
 
     @Override
@@ -95,17 +94,8 @@ public final class LookupMap extends Shared {
     /** Removes what a former start of this node left behind, before the first write. */
     private CompletionStage<Void> emptied(PartStore own) {
         if (emptied == null || emptied.isCompletedExceptionally()) {
-            emptied = attempt(own::clear).toCompletableFuture();
+            emptied = own.clear().toCompletableFuture();
         }
         return emptied;
-    }
-
-    private static <T extends @Nullable Object> CompletionStage<T> attempt(
-            Supplier<CompletionStage<T>> call) {
-        try {
-            return call.get();
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedStage(e); // the member has stopped
-        }
     }
 }

@@ -24,7 +24,7 @@ interface PartStore {
     CompletionStage<Void> read(
             Function<List<Map.Entry<String, byte[]>>, CompletionStage<Void>> page);
 
-    /** The value of one key; null if there is none. May block for a moment when first asked. */
+    /** The value of one key; null if there is none. */
     CompletionStage<byte @Nullable []> get(String key);
 
     /** Removes all entries; completes exceptionally when that isn't known of some. */

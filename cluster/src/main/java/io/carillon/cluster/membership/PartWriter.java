@@ -139,15 +139,8 @@ final class PartWriter {
             return;
         }
         writing = true;
-        write(batch).whenComplete((done, failure) -> post(() -> wrote(batch, failure)));
-    }
-
-    private CompletionStage<Void> write(PartBatch batch) {
-        try {
-            return store.write(batch.put(), batch.removed());
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        store.write(batch.put(), batch.removed())
+                .whenComplete((done, failure) -> post(() -> wrote(batch, failure)));
     }
 
     private void takeWaiting(PartBatch batch) {
