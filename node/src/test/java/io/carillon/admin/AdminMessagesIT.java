@@ -72,7 +72,10 @@ final class AdminMessagesIT {
                 ListSubscriptionsRequest.newBuilder().setClientId(id + "*").setPageSize(5);
         ListSubscriptionsResponse page;
         do {
-            page = admin.messages().listSubscriptions(request.build());
+            page =
+                    await().until(
+                                    () -> admin.messages().listSubscriptions(request.build()),
+                                    each -> each.getMissingShardsCount() == 0);
             page.getSubscriptionsList().forEach(each -> all.add(text(each, id)));
             request.setPageToken(page.getNextPageToken());
         } while (!page.getNextPageToken().isEmpty());
@@ -93,9 +96,11 @@ final class AdminMessagesIT {
     }
 
     private List<String> receivers(String of, String id) {
-        return admin
-                .messages()
-                .listReceivers(ListReceiversRequest.newBuilder().setTopic(of).build())
+        ListReceiversRequest request = ListReceiversRequest.newBuilder().setTopic(of).build();
+        return await()
+                .until(
+                        () -> admin.messages().listReceivers(request),
+                        each -> each.getMissingShardsCount() == 0)
                 .getSubscriptionsList()
                 .stream()
                 .map(each -> text(each, id))
@@ -122,9 +127,7 @@ final class AdminMessagesIT {
         assertEquals(topics, retained(all));
         ListRetainedRequest one =
                 all.toBuilder().setFilter(topics.getLast()).setPayloads(true).build();
-        assertEquals(
-                "value 39",
-                admin.messages().listRetained(one).getMessages(0).getPayload().toStringUtf8());
+        assertEquals("value 39", whole(one).getMessages(0).getPayload().toStringUtf8());
 
         SumRetainedResponse sum =
                 admin.messages()
@@ -179,14 +182,18 @@ final class AdminMessagesIT {
         ListRetainedRequest.Builder request = first.toBuilder();
         ListRetainedResponse page;
         do {
-            page =
-                    await().until(
-                                    () -> admin.messages().listRetained(request.build()),
-                                    each -> each.getMissingShardsCount() == 0);
+            page = whole(request.build());
             page.getMessagesList().forEach(each -> all.add(each.getTopic()));
             request.setPageToken(page.getNextPageToken());
         } while (!page.getNextPageToken().isEmpty());
         return all;
+    }
+
+    /** The page, once no shard is on its way from one leader to the next. */
+    private ListRetainedResponse whole(ListRetainedRequest request) {
+        return await().until(
+                        () -> admin.messages().listRetained(request),
+                        page -> page.getMissingShardsCount() == 0);
     }
 
     @Test

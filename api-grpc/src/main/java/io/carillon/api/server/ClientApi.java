@@ -69,19 +69,12 @@ final class ClientApi extends ClientServiceImplBase {
     }
 
     private Client find(String clientId) throws Refused {
-        NodeFanOut.Said said =
-                nodes.askWhile(
-                                ClientPage.question(List.of(clientId), ALL),
-                                each -> each.refusals().isEmpty() && !hasLeader(each))
-                        .understood();
-        if (!hasLeader(said)) {
+        ClientLookup lookup = ClientLookup.of(nodes, List.of(clientId), ALL);
+        NodeFanOut.Said said = lookup.said().understood();
+        if (!lookup.hasAllLeaders()) {
             throw nobodyLeads(clientId);
         }
-        ClientJoin parts = new ClientJoin();
-        for (NodeAnswer answer : said.answers().values()) {
-            answer.getClientParts().getClientsList().forEach(parts::add);
-        }
-        List<Client> found = parts.all();
+        List<Client> found = lookup.clients();
         if (!found.isEmpty()) {
             return found.getFirst();
         }
@@ -100,11 +93,6 @@ final class ClientApi extends ClientServiceImplBase {
                         + clientId
                         + " is not connected and has no durable session; see who is there:"
                         + " carillonctl client list");
-    }
-
-    private static boolean hasLeader(NodeFanOut.Said said) {
-        return said.answers().values().stream()
-                .anyMatch(answer -> answer.getClientParts().getCoverage().getLedCount() > 0);
     }
 
     @Override

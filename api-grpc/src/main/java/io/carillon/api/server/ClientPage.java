@@ -2,7 +2,6 @@ package io.carillon.api.server;
 
 import io.carillon.api.Refused;
 import io.carillon.api.between.ClientIds;
-import io.carillon.api.between.DescribeClients;
 import io.carillon.api.between.FindClients;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
@@ -82,26 +81,11 @@ final class ClientPage {
         return found.hasMore();
     }
 
-    private List<Client> describe(List<String> clientIds) {
-        ClientJoin clients = new ClientJoin();
-        nodes.ask(question(clientIds, request.getSubscription()))
-                .answers()
-                .values()
-                .forEach(each -> each.getClientParts().getClientsList().forEach(clients::add));
-        return clients.all();
-    }
-
-    /**
-     * Asks for what is known of clients.
-     *
-     * @param subscriptions which of theirs; see {@link DescribeClients}
-     */
-    static NodeQuestion question(List<String> clientIds, String subscriptions) {
-        return NodeQuestion.newBuilder()
-                .setDescribeClients(
-                        DescribeClients.newBuilder()
-                                .addAllClientIds(clientIds)
-                                .setSubscriptions(subscriptions))
-                .build();
+    private List<Client> describe(List<String> clientIds) throws Refused {
+        ClientLookup lookup =
+                ClientLookup.forPage(
+                        nodes, clientIds, request.getSubscription(), !missingShards.isEmpty());
+        missingNodes.addAll(lookup.said().refusals().keySet());
+        return lookup.clients();
     }
 }

@@ -5,7 +5,6 @@ import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FindLargestQueues;
 import io.carillon.api.between.LargestQueues;
-import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.between.QueueBytes;
 import io.carillon.api.v1.Client;
@@ -84,13 +83,11 @@ final class LargestQueuesPage {
     }
 
     /** In that order; those that are gone by now are left out. */
-    private void describe(List<String> clientIds) {
-        ClientJoin parts = new ClientJoin();
-        for (NodeAnswer answer : nodes.ask(ClientPage.question(clientIds, "")).answers().values()) {
-            answer.getClientParts().getClientsList().forEach(parts::add);
-        }
+    private void describe(List<String> clientIds) throws Refused {
         Map<String, Client> known = new HashMap<>();
-        parts.all().forEach(client -> known.put(client.getClientId(), client));
+        ClientLookup.forPage(nodes, clientIds, "", page.getMissingShardsCount() > 0)
+                .clients()
+                .forEach(client -> known.put(client.getClientId(), client));
         for (String clientId : clientIds) {
             Client client = known.get(clientId);
             if (client != null && client.hasSession()) {
