@@ -94,6 +94,8 @@ record Core(
         int shardCount = config.get(ClusterKeys.SHARDS);
         NodeRecord.check(store, shardCount);
         GuardedClock time = GuardedClock.system();
+        LastKnownTime lastKnown =
+                onDisk ? parts.add("time", LastKnownTime.read(config.dataDir(), time)) : null;
         Bans bans = Bans.open(store, NodeRecord.SPACE, time);
         int cores = Runtime.getRuntime().availableProcessors();
         ShardLoops shardLoops =
@@ -145,6 +147,9 @@ record Core(
         Router router = new Router(trie, eventLoopDeliveries, shardDelivery);
         publisher.set(deployment.shardRouter(router));
         deployment.open(shards);
+        if (lastKnown != null) {
+            lastKnown.keepFrom(deployment.serving());
+        }
         String stored = "data in memory";
         if (store instanceof RocksStore disk) {
             StoredBefore before =

@@ -1,10 +1,15 @@
 package io.carillon.recovery;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.MachineClock;
 import io.carillon.testing.RawClient;
@@ -42,6 +47,45 @@ final class WrongClockIT {
                 assertEquals(1, device.drain(QUIET).size());
                 device.abort();
             }
+        }
+    }
+
+    /** The third start can't tell a clock that was behind from years in which the node was off. */
+    @Test
+    void whatIsTakenAfterAStartIn1970DoesNotExpireEarly() throws IOException {
+        Path data = folder.resolve("data");
+        MachineClock clock = MachineClock.ahead(folder.resolve("clock"), Duration.ZERO);
+        RawClient device = RawClient.durable("device", MqttVersion.V5);
+        try (BrokerProcess broker = BrokerProcess.launch(clock.prefix(), data, List.of())) {
+            broker.awaitReady();
+            device.connect(broker.address());
+            device.subscribe("door", QoS.AT_LEAST_ONCE);
+            device.abort();
+            await().until(() -> data.resolve("time").toFile().length() > 0);
+        }
+
+        clock.set(Duration.ofMillis(System.currentTimeMillis()).negated());
+        long expiresAt = System.currentTimeMillis() + Duration.ofHours(1).toMillis();
+        try (BrokerProcess broker = BrokerProcess.launch(clock.prefix(), data, List.of());
+                RawClient sender = RawClient.ofOneConnection("sender", MqttVersion.V5)) {
+            broker.awaitReady();
+            sender.connect(broker.address());
+            sender.publish(
+                    new Message(
+                            Topic.of("door"), new byte[] {1}, MessageProperties.NONE, expiresAt),
+                    QoS.AT_LEAST_ONCE,
+                    false);
+            assertTrue(sender.poll(Duration.ofSeconds(10)).isPresent(), "no PUBACK came");
+        }
+
+        clock.set(Duration.ZERO);
+        try (BrokerProcess broker = BrokerProcess.launch(clock.prefix(), data, List.of())) {
+            broker.awaitReady();
+            assertTrue(device.connect(broker.address()), "the session has ended");
+            List<Publish> got = device.drain(Duration.ofSeconds(1));
+            assertEquals(1, got.size());
+            assertEquals(expiresAt, got.getFirst().message().expiresAtMillis(), 60_000);
+            device.abort();
         }
     }
 

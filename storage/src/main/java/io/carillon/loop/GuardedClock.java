@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
  * without it, until the new one has been steady for minutes: what begins gets its deadline by the
  * later, what ends is judged by the earlier.
  *
- * <p>A start is a step as well: nobody knows what the clock was before. What ended before it is
- * kept for the same minutes.
+ * <p>A start is a step as well. What ended before it is kept for the same minutes, and a clock that
+ * is behind the time of an earlier run counts as set back.
  */
 @AnyThread
 public final class GuardedClock implements TimeOfDay {
@@ -37,6 +37,9 @@ public final class GuardedClock implements TimeOfDay {
     private final LongSupplier monotonicMillis;
     private volatile InstantSource source;
     private volatile State state;
+
+    /** By how much the time of an earlier run is ahead of the monotonic clock. */
+    private volatile long earlierRun = Long.MIN_VALUE;
 
     /**
      * The known state of the clock, by how much it is ahead of the monotonic one.
@@ -73,7 +76,24 @@ public final class GuardedClock implements TimeOfDay {
     private State start(long skipped) {
         long monotonic = monotonicMillis.getAsLong();
         long now = source.millis();
-        return new State(now - monotonic, now - monotonic, monotonic, now, skipped);
+        long ahead = now - monotonic;
+        return new State(Math.max(ahead, earlierRun), ahead, monotonic, now, skipped);
+    }
+
+    /**
+     * Begins anew, knowing that it has been that late already.
+     *
+     * @param steadyMillis the {@link #steadyMillis} of an earlier run
+     */
+    public synchronized void resumeFrom(long steadyMillis) {
+        earlierRun = steadyMillis - monotonicMillis.getAsLong();
+        state = start(state.skipped());
+    }
+
+    /** The time as it would be without the steps of the last minutes. */
+    public long steadyMillis() {
+        long monotonic = monotonicMillis.getAsLong();
+        return monotonic + look(monotonic).steady();
     }
 
     /** Begins anew with another time of day, which counts at once. */

@@ -87,4 +87,39 @@ final class GuardedClockTest {
         pass(clock, 300);
         assertTrue(clock.hasPassed(NOW - 1));
     }
+
+    @Test
+    void aStartWhileTheClockIsBehindGoesOnFromTheEarlierRun() {
+        GuardedClock first = start();
+        wall -= 8 * HOUR;
+        pass(first, 4);
+        GuardedClock second = start();
+        second.resumeFrom(first.steadyMillis());
+        pass(second, 4);
+        assertEquals(NOW + 8_000, second.millis());
+        assertEquals(NOW + 8_000, second.steadyMillis());
+        assertEquals(wall, second.earliestMillis());
+
+        second.follow(() -> Instant.ofEpochMilli(wall + HOUR)); // as are most of its cluster
+        assertEquals(NOW + 8_000, second.millis());
+    }
+
+    @Test
+    void anEarlierRunThatWasAheadEndsNothingAndIsForgotten() {
+        GuardedClock clock = start();
+        clock.resumeFrom(NOW + 8 * HOUR);
+        pass(clock, 4);
+        assertFalse(clock.hasPassed(NOW + HOUR));
+        pass(clock, 300);
+        assertEquals(wall, clock.millis());
+        assertEquals(wall, clock.steadyMillis());
+    }
+
+    @Test
+    void timeThatPassedBetweenTwoRunsCounts() {
+        GuardedClock clock = start();
+        clock.resumeFrom(NOW - 8 * HOUR);
+        assertEquals(NOW, clock.millis());
+        assertEquals(NOW, clock.earliestMillis());
+    }
 }
