@@ -34,8 +34,8 @@
     <maven.compiler.release>25</maven.compiler.release>
 
     <kafka.version>4.4.0</kafka.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <netty-tcnative.version>2.0.85.Final</netty-tcnative.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <netty-tcnative.version>2.0.86.Final</netty-tcnative.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
