@@ -15,6 +15,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The sessions for which most waits. One shard after the other tells its largest queues, so that no
@@ -33,6 +35,7 @@ final class LargestQueuesPage {
     private final ListLargestQueuesRequest request;
     private final PageOf<QueueBytes> largest;
     private final ListClientsResponse.Builder page = ListClientsResponse.newBuilder();
+    private final Set<String> missingNodes = new TreeSet<>();
 
     LargestQueuesPage(NodeFanOut nodes, ListLargestQueuesRequest request) throws Refused {
         int limit = MergedPage.limit(request.getLimit());
@@ -65,7 +68,7 @@ final class LargestQueuesPage {
         for (int i = 0; i < clientIds.size(); i += DESCRIBED_MAX) {
             describe(clientIds.subList(i, Math.min(i + DESCRIBED_MAX, clientIds.size())));
         }
-        return page.build();
+        return page.addAllMissingNodes(missingNodes).build();
     }
 
     private LargestQueues ask(int shard) throws Refused {
@@ -84,10 +87,13 @@ final class LargestQueuesPage {
 
     /** In that order; those that are gone by now are left out. */
     private void describe(List<String> clientIds) throws Refused {
+        ClientLookup lookup =
+                ClientLookup.forPage(nodes, clientIds, "", page.getMissingShardsCount() > 0);
+        if (!lookup.hasAllLeaders()) {
+            missingNodes.addAll(lookup.said().refusals().keySet());
+        }
         Map<String, Client> known = new HashMap<>();
-        ClientLookup.forPage(nodes, clientIds, "", page.getMissingShardsCount() > 0)
-                .clients()
-                .forEach(client -> known.put(client.getClientId(), client));
+        lookup.clients().forEach(client -> known.put(client.getClientId(), client));
         for (String clientId : clientIds) {
             Client client = known.get(clientId);
             if (client != null && client.hasSession()) {

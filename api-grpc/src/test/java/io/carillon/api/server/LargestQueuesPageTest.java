@@ -1,0 +1,67 @@
+package io.carillon.api.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.rpc.Code;
+import io.carillon.api.BrokerControl;
+import io.carillon.api.MessageFeed;
+import io.carillon.api.Refused;
+import io.carillon.api.between.LargestQueues;
+import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.between.QueueBytes;
+import io.carillon.api.v1.ListClientsResponse;
+import io.carillon.api.v1.ListLargestQueuesRequest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests that no queue is left off the list without a word. */
+final class LargestQueuesPageTest {
+    /** Node n2 leads the only shard, names its largest queue, and dies. */
+    private static final class DyingLeader implements BrokerControl {
+        @Override
+        public String self() {
+            return "n1";
+        }
+
+        @Override
+        public List<String> nodes() {
+            return List.of("n1", "n2");
+        }
+
+        @Override
+        public NodeAnswer ask(String node, NodeQuestion question, long timeoutMillis)
+                throws Refused {
+            if (node.equals("n1")) {
+                if (question.hasFindLargestQueues()) {
+                    throw new Refused(Code.FAILED_PRECONDITION, "not the leader");
+                }
+                return NodeAnswer.getDefaultInstance();
+            }
+            if (!question.hasFindLargestQueues()) {
+                throw new Refused(Code.UNAVAILABLE, "n2 does not answer");
+            }
+            QueueBytes.Builder queue = QueueBytes.newBuilder().setClientId("a").setBytes(1);
+            return NodeAnswer.newBuilder()
+                    .setLargestQueues(LargestQueues.newBuilder().setShards(1).addQueues(queue))
+                    .build();
+        }
+
+        @Override
+        public MessageFeed subscribe(String filter) throws Refused {
+            throw new Refused(Code.UNAVAILABLE, "no messages come here");
+        }
+    }
+
+    @Test
+    void aLeaderThatDiesBeforeItDescribesItsClientsIsNamed() throws Refused {
+        ListClientsResponse page =
+                new LargestQueuesPage(
+                                new NodeFanOut(new DyingLeader()),
+                                ListLargestQueuesRequest.getDefaultInstance())
+                        .make();
+
+        assertEquals(List.of(), page.getClientsList());
+        assertEquals(List.of("n2"), page.getMissingNodesList());
+    }
+}
