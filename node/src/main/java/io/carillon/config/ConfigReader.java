@@ -122,7 +122,7 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         String text = setting.text();
         if (key.isEmpty()) {
             if (text != null || !CarillonConfig.KEYS.isPart(path)) {
-                problems.add(setting.origin(), CarillonConfig.KEYS.explainUnknown(path));
+                problems.add(setting.origin(), () -> CarillonConfig.KEYS.explainUnknown(path));
             }
             return false;
         }

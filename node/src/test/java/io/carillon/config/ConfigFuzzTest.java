@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,10 +31,15 @@ final class ConfigFuzzTest {
 
     @FuzzTest
     void configOrConfigException(byte[] input) throws ConfigException {
+        // Printing all keys and reading them back is not a cost of the input.
         Cost.check(input.length, () -> readConfig(input));
+        Optional<EffectiveConfig> accepted = readConfig(input);
+        if (accepted.isPresent()) {
+            assertReadsBack(accepted.get());
+        }
     }
 
-    private static void readConfig(byte[] input) throws ConfigException {
+    private static Optional<EffectiveConfig> readConfig(byte[] input) {
         String[] parts = new String(input, UTF_8).split("\n%%\n", 3);
         List<String> sets = parts.length > 1 ? List.of(parts[1].split("\n", -1)) : List.of();
         Map<String, String> environment = new HashMap<>();
@@ -43,15 +49,18 @@ final class ConfigFuzzTest {
                 environment.put(nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : "");
             }
         }
-        EffectiveConfig effective;
         try {
-            effective = new ConfigReader(environment, "fuzz").read("fuzz.yaml", parts[0], sets);
+            return Optional.of(
+                    new ConfigReader(environment, "fuzz").read("fuzz.yaml", parts[0], sets));
         } catch (ConfigException e) {
             if (e.problems().isEmpty()) {
                 throw new AssertionError("refused without a reason", e);
             }
-            return;
+            return Optional.empty();
         }
+    }
+
+    private static void assertReadsBack(EffectiveConfig effective) throws ConfigException {
         effective.config().warnings();
         String yaml = effective.toYaml();
         CarillonConfig again =

@@ -10,7 +10,10 @@ import java.lang.management.ManagementFactory;
 public final class Cost {
     private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final long BYTES_MAX = 4 << 20;
-    private static final long BYTES_PER_BYTE_MAX = 16 << 10;
+
+    /** More under {@code .ci/fuzz}, whose hooks take memory on the same thread. */
+    private static final long BYTES_PER_BYTE_MAX = Long.getLong("cost.kibPerByte", 16) << 10;
+
     private static final long NANOS_MAX = 2_000_000_000;
 
     /** Reads an input, on this thread; the same each time. */

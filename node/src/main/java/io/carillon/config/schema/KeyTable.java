@@ -67,11 +67,12 @@ public final class KeyTable {
             return NAME.matcher(segments[1]).matches();
         }
         String generic = generic(path);
-        return byPath.keySet().stream()
-                .anyMatch(
-                        known ->
-                                known.startsWith(path + ".")
-                                        || (generic != null && known.startsWith(generic + ".")));
+        return hasKeyUnder(path) || (generic != null && hasKeyUnder(generic));
+    }
+
+    private boolean hasKeyUnder(String path) {
+        String prefix = path + ".";
+        return byPath.keySet().stream().anyMatch(known -> known.startsWith(prefix));
     }
 
     /** What to say of a path that is no key: why not, and which key is probably meant. */

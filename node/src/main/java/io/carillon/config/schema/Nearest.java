@@ -17,7 +17,8 @@ public final class Nearest {
             return Optional.empty();
         }
         String lower = wrong.toLowerCase(Locale.ROOT);
-        int distanceMax = Math.clamp(last(wrong).length() / 3, 2, 4);
+        String end = last(wrong);
+        int distanceMax = Math.clamp(end.length() / 3, 2, 4);
         Optional<String> nearest =
                 words.stream()
                         .filter(word -> Math.abs(word.length() - lower.length()) <= distanceMax)
@@ -28,7 +29,7 @@ public final class Nearest {
         return nearest.isPresent()
                 ? nearest
                 : words.stream()
-                        .filter(word -> last(word).equalsIgnoreCase(last(wrong)))
+                        .filter(word -> last(word).equalsIgnoreCase(end))
                         .sorted()
                         .findFirst();
     }
@@ -40,23 +41,27 @@ public final class Nearest {
     /** Insertions, deletions, replacements and swaps of neighbours that lead from a to b. */
     private static int distance(String a, String word) {
         String b = word.toLowerCase(Locale.ROOT);
-        int[][] edits = new int[a.length() + 1][b.length() + 1];
+        // A row follows from the two before it, so three take turns.
+        int[][] rows = new int[3][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
+            int[] row = rows[i % 3];
+            int[] above = rows[(i + 2) % 3];
+            int[] twoAbove = rows[(i + 1) % 3];
             for (int j = 0; j <= b.length(); j++) {
                 if (i == 0 || j == 0) {
-                    edits[i][j] = i + j;
+                    row[j] = i + j;
                     continue;
                 }
-                int replaced = edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                int least = Math.min(replaced, 1 + Math.min(edits[i - 1][j], edits[i][j - 1]));
+                int replaced = above[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                int least = Math.min(replaced, 1 + Math.min(above[j], row[j - 1]));
                 boolean swapped =
                         i > 1
                                 && j > 1
                                 && a.charAt(i - 1) == b.charAt(j - 2)
                                 && a.charAt(i - 2) == b.charAt(j - 1);
-                edits[i][j] = swapped ? Math.min(least, edits[i - 2][j - 2] + 1) : least;
+                row[j] = swapped ? Math.min(least, twoAbove[j - 2] + 1) : least;
             }
         }
-        return edits[a.length()][b.length()];
+        return rows[a.length() % 3][b.length()];
     }
 }

@@ -2,6 +2,7 @@ package io.carillon.config.schema;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Collects what is wrong with a configuration, so that all of it is named at once. */
 public final class Problems {
@@ -12,6 +13,15 @@ public final class Problems {
 
     public void add(Origin origin, String cause) {
         add(origin + ": " + cause);
+    }
+
+    /** For a cause that takes work to find: of one that is only counted, it is not asked. */
+    public void add(Origin origin, Supplier<String> cause) {
+        if (found.size() < SHOWN_MAX) {
+            add(origin, cause.get());
+        } else {
+            more++;
+        }
     }
 
     public void add(String cause) {
