@@ -155,9 +155,12 @@ final class FilterTemplate {
         if (!allows) {
             return plain ? filter.toString() : withWholeWildcards(filter.toString());
         }
+        if (!plain) {
+            return null;
+        }
         // Nobody gets at the broker's own topics by choosing a name.
         boolean becameReserved = start.isEmpty() && filter.charAt(0) == '$';
-        return plain && !becameReserved ? filter.toString() : null;
+        return becameReserved ? null : filter.toString();
     }
 
     /** Each level with a wildcard becomes that wildcard. Null if nothing is left of the filter. */

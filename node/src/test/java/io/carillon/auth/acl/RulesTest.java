@@ -93,6 +93,22 @@ final class RulesTest {
         assertEquals(allowed, rules.mayReceive(subject, topic));
     }
 
+    /** An empty name leaves nothing of a filter that is only the name. */
+    @Test
+    void anEmptyNameIsLeftToTheNextRule() throws AclException {
+        Rules rules =
+                rules(
+                        """
+                        rules:
+                          - allow: all
+                            topics: ['%u', '%c', open]
+                        """);
+        Subject nameless = subject(rules, "", "");
+        assertFalse(rules.mayPublish(nameless, "a", ANY, false));
+        assertFalse(rules.maySubscribe(nameless, "#", ANY));
+        assertTrue(rules.mayPublish(nameless, "open", ANY, false));
+    }
+
     /** Whatever names clients choose, a rule that denies holds for them. */
     @ParameterizedTest
     @CsvSource({
