@@ -94,10 +94,10 @@ final class PublishingFields {
                         ? null
                         : new PublishSequence(in.getNumber(), in.getNumber(), in.getFlag());
         boolean retain = (flags & RETAIN) != 0;
-        long attachment =
-                same != null
-                        ? same.attachment()
-                        : needsAttachment(sequence, retain) ? in.getNumber() : 0;
+        long attachment = 0;
+        if (needsAttachment(sequence, retain)) {
+            attachment = same == null ? in.getNumber() : same.attachment();
+        }
         Part[] parts = new Part[in.getCount()];
         long sender =
                 parts.length == 0 ? 0 : in.getNumber() + (before == null ? 0 : sentSender(before));
