@@ -11,7 +11,7 @@ public final class Cost {
     private static final ThreadMXBean THREAD = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final long BYTES_MAX = 4 << 20;
 
-    /** More under {@code .ci/fuzz}, whose hooks take memory on the same thread. */
+    /** {@code .ci/fuzz} may raise it: the fuzzer's hooks take memory on the same thread. */
     private static final long BYTES_PER_BYTE_MAX = Long.getLong("cost.kibPerByte", 16) << 10;
 
     private static final long NANOS_MAX = 2_000_000_000;
