@@ -1,44 +1,21 @@
 package io.carillon.node.cluster;
 
 import io.carillon.admin.OtherNodes;
-import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.Voter;
-import io.carillon.cluster.interest.Interest;
-import io.carillon.cluster.interest.InterestSettings;
-import io.carillon.cluster.interest.SharedPages;
-import io.carillon.cluster.lease.Lease;
-import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Follower;
 import io.carillon.cluster.membership.Members;
-import io.carillon.cluster.membership.MembersListener;
 import io.carillon.cluster.membership.OwnPart;
 import io.carillon.cluster.ownership.DrainReport;
 import io.carillon.cluster.ownership.Leaders;
-import io.carillon.cluster.ownership.founding.BootstrapLoop;
-import io.carillon.cluster.ownership.founding.BootstrapRecord;
-import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
-import io.carillon.cluster.replication.raft.store.StandaloneState;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.loop.Loop;
-import io.carillon.node.cluster.leaders.LeadershipHandover;
 import io.carillon.node.cluster.leaders.Leaderships;
-import io.carillon.node.cluster.leaders.ShardOpener;
-import io.carillon.node.cluster.lease.LeaseProtocol;
-import io.carillon.node.cluster.lease.MissedMessages;
 import io.carillon.node.cluster.lease.PublishGate;
-import io.carillon.node.cluster.members.DepartedNodes;
 import io.carillon.node.cluster.members.LiveIncarnations;
-import io.carillon.node.cluster.members.OtherMembers;
 import io.carillon.node.cluster.messaging.AdminProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
-import io.carillon.node.cluster.messaging.FullDiskProtocol;
 import io.carillon.node.cluster.messaging.LateBindings;
-import io.carillon.node.cluster.messaging.PeerConnector;
-import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
-import io.carillon.node.cluster.messaging.PeerMessageType;
-import io.carillon.node.cluster.messaging.RouteProtocol;
 import io.carillon.node.cluster.scaling.OperatorRequests;
 import io.carillon.node.cluster.scaling.Scaling;
 import io.carillon.peers.Starts;
@@ -52,7 +29,6 @@ import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.ShardRouter;
-import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.topic.DeliveryLoops;
 import java.util.HashSet;
@@ -62,20 +38,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All of a node of a cluster that lives on the cluster loop, wired by hand. It has no thread and
  * knows neither network nor time but what it is given. It is made in three steps, since parts need
  * each other: the constructor has the routes and what is said of leaders, {@link #serve} has what
- * clients' messages and sessions go through, and {@link #join} lets other nodes in.
+ * clients' messages and sessions go through, and {@link #join} starts the {@link ClusterProtocols}.
  */
 public final class ClusterCore {
     /** The space of the store that is the cluster's own; the log has another. */
     public static final Space SPACE = new Space("cluster");
-
-    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
     private final CoreSettings settings;
     private final CoreHost host;
@@ -99,14 +71,8 @@ public final class ClusterCore {
 
     private volatile @Nullable PublishGate publishGate;
 
-    // From meet on.
-    private @Nullable RouteProtocol protocol;
-    private @Nullable LeaseProtocol lease;
-    private @Nullable DepartedNodes departed;
-    private @Nullable ReadinessMonitor monitor;
-    private volatile @Nullable Scaling scaling;
-    private volatile @Nullable Members members;
-    private @Nullable LeadershipHandover handOver;
+    // From join on.
+    private volatile @Nullable ClusterProtocols protocols;
 
     /**
      * Any thread; nothing else has been told to the links or the log.
@@ -197,16 +163,18 @@ public final class ClusterCore {
 
     /** What becomes of nodes; null before {@link #join}. Any thread. */
     @Nullable Scaling scaling() {
-        return scaling;
+        ClusterProtocols met = protocols;
+        return met == null ? null : met.scaling();
     }
 
     /** Who is there; null before {@link #join}. Any thread. */
     @Nullable Members members() {
-        return members;
+        ClusterProtocols met = protocols;
+        return met == null ? null : met.members();
     }
 
     private Set<NodeId> counted() {
-        Scaling scales = scaling;
+        Scaling scales = scaling();
         return scales == null ? Set.of() : scales.counted();
     }
 
@@ -219,7 +187,7 @@ public final class ClusterCore {
 
     /** What connections publish goes through it. From {@link #shardRouter} on. */
     public MessageRouter messages() {
-        return Objects.requireNonNull(publishGate, "publisher comes first");
+        return publishGate();
     }
 
     /** The sessions of the cluster, while this node may serve. From {@link #serve} on. */
@@ -245,172 +213,24 @@ public final class ClusterCore {
     /** Meets the other nodes, and serves once a majority is there. */
     public void join(ClusterServices services) {
         loop.assertInside();
-        PeerMessageDispatcher dispatcher = ends.dispatcher();
-        RouteProtocol wants = RouteProtocol.register(dispatcher, loop);
-        protocol = wants;
-        figures.joined(services.members(), wants);
-        leaderships.said().shareThrough(services.map());
-        leaderships.register(dispatcher);
-        leaderships.announcer().start();
-        LeaseProtocol granted =
-                LeaseProtocol.register(
-                        dispatcher,
-                        settings.self(),
-                        host,
-                        services.members(),
-                        wants,
-                        traffic().sessions()::doubt);
-        lease = granted;
-        OtherMembers others = new OtherMembers(services.members(), starts);
-        services.members()
-                .keepWhile(
-                        peer ->
-                                !others.isLeaving(peer.node())
-                                        && granted.lease()
-                                                .countsOn(peer.node(), peer.incarnation()));
-        PeerConnector reach =
-                new PeerConnector(
-                        loop,
-                        host.links(),
-                        services.lookup(),
-                        node ->
-                                ends.sender()
-                                        .offer(
-                                                node,
-                                                Delivery.KEPT,
-                                                PeerMessageType.MET,
-                                                new byte[0]));
-        DepartedNodes parting =
-                new DepartedNodes(
-                        this::gone,
-                        reach::probeProcessEnded,
-                        granted.lease()::outlast,
-                        granted::ended,
-                        incarnations);
-        departed = parting;
-        ends.sender().leaving(node -> parting.open().contains(node));
-        dispatcher.members(others::isThere);
-        dispatcher.on(PeerMessageType.LEAVING, (from, _) -> others.leaves(from));
-        MissedMessages missed = new MissedMessages(granted.lease()::isHeld, services.missed());
-        dispatcher.on(
-                PeerMessageType.MET,
-                (from, start, _) -> {
-                    traffic().forgottenBy(from);
-                    missed.met(from, start);
-                });
-        BootstrapLoop rounds =
-                BootstrapProtocol.of(
-                        settings,
-                        new StoredBootstrapRecord(host.store(), SPACE),
-                        loop,
-                        ends,
-                        others,
-                        hasStandaloneData());
-        Scaling scales =
-                new Scaling(
-                        new Scaling.Dependencies(
-                                settings.placement(),
-                                services.members(),
-                                others,
-                                leaderships.leaders(),
-                                requests),
-                        settings.founding().shards(),
-                        settings.founding().replicas(),
-                        host);
-        scaling = scales;
-        members = services.members();
-        PublishGate held = Objects.requireNonNull(publishGate, "publisher comes first");
-        held.setLease(granted.lease());
-        traffic().deliveryGate().setLease(granted.lease());
-        ReadinessMonitor look =
-                new ReadinessMonitor(
-                        loop,
-                        services,
-                        leaderships.leaderTable(),
+        ClusterProtocols.Parts parts =
+                new ClusterProtocols.Parts(
                         routes,
-                        traffic().serving(),
-                        granted.lease(),
-                        () -> {
-                            traffic().deliveryGate().open();
-                            missed.resumed();
-                        },
-                        held::look,
-                        settings.minorityGraceMillis(),
-                        joined);
-        FullDiskProtocol.start(
-                loop, ends.sender(), dispatcher, leaderships.leaders(), traffic().shards());
-        dispatcher.open();
-        List.of(others, reach, parting, end()).forEach(services.members()::listen);
-        monitor = look;
-        figures.looked(look);
-        rounds.start()
-                .whenComplete(
-                        (bootstrapRecord, failure) -> {
-                            if (bootstrapRecord == null) {
-                                joined.completeExceptionally(failure);
-                            } else {
-                                Interest sharing =
-                                        share(bootstrapRecord, services.pages(), granted.lease());
-                                wants.begin(sharing);
-                                founded(bootstrapRecord, others, scales);
-                                look.founded(scales, sharing);
-                            }
-                        });
-        look.start();
+                        leaderships,
+                        traffic(),
+                        publishGate(),
+                        incarnations,
+                        starts,
+                        figures);
+        ClusterProtocols met =
+                new ClusterProtocols(settings, host, parts, services, requests, joined);
+        protocols = met;
+        met.start(this::expel);
     }
 
-    private Interest share(BootstrapRecord bootstrapRecord, SharedPages pages, Lease granted) {
-        return routes.start(
-                new Epoch(host.clock().millis(), 1),
-                ends.sender(),
-                pages,
-                traffic().dispatcher().retainedUnderWay(),
-                InterestSettings.of(bootstrapRecord.secret()),
-                granted);
-    }
-
-    /** Whether this node ran alone, and stored something that no cluster has yet. */
-    private boolean hasStandaloneData() {
-        return !StandaloneState.isReplicated(host.store()) && !Spaces.isEmpty(host.store());
-    }
-
-    /** What a node has from when it ran alone is the first state of all shards, or none of any. */
-    private void begin(BootstrapRecord bootstrapRecord) {
-        Voter self = settings.placement().voter();
-        if (StandaloneState.isReplicated(host.store())) {
-            return; // it has begun
-        }
-        if (Spaces.isEmpty(host.store())) {
-            Spaces.clear(host.store()); // counters, say, of sessions that are gone
-        } else if (bootstrapRecord.beginsWith(self)) {
-            StandaloneState.replicate(host.store(), self.node(), bootstrapRecord.shards());
-            LOG.info(
-                    "the cluster begins with what this node stored when it ran alone; the other"
-                            + " nodes are filled with it");
-        }
-    }
-
-    private void founded(BootstrapRecord bootstrapRecord, OtherMembers others, Scaling scales) {
-        begin(bootstrapRecord);
-        ShardOpener openings =
-                new ShardOpener(
-                        settings.placement().voter(),
-                        host.log(),
-                        traffic().shards(),
-                        loop,
-                        joined::completeExceptionally);
-        openings.founded(bootstrapRecord);
-        ends.replicas().onAssigned(openings::assigned);
-        handOver =
-                new LeadershipHandover(
-                        settings.self(),
-                        leaderships.leaders(),
-                        others,
-                        scales::fit,
-                        transfer -> host.log().transfer(transfer.shard(), transfer.to()),
-                        loop,
-                        host.clock());
-        scales.start(bootstrapRecord.founders());
+    private void expel(String reason) {
+        expelled.complete(reason);
+        joined.completeExceptionally(new IllegalStateException(reason));
     }
 
     /** Completes once this node serves for the first time, or fails with the reason why not. */
@@ -425,9 +245,9 @@ public final class ClusterCore {
 
     /** The pages of what this node wants have to be written again. */
     public void rewritePages() {
-        Interest sharing = protocol == null ? null : protocol.interest();
-        if (sharing != null) {
-            sharing.rewriteSharedPages();
+        ClusterProtocols met = protocols;
+        if (met != null) {
+            met.rewritePages();
         }
     }
 
@@ -437,18 +257,8 @@ public final class ClusterCore {
      */
     public CompletableFuture<DrainReport> drain() {
         loop.assertInside();
-        if (monitor != null) {
-            monitor.stop();
-        }
-        if (handOver == null) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("the cluster is not founded yet"));
-        }
-        if (scaling != null) {
-            scaling.stop();
-        }
-        ends.sender().tellAll(Delivery.KEPT, PeerMessageType.LEAVING, new byte[0]);
-        return handOver.all(settings.drain());
+        ClusterProtocols met = protocols;
+        return met == null ? Drain.notFounded() : met.drain().shards();
     }
 
     /**
@@ -460,37 +270,27 @@ public final class ClusterCore {
      */
     public void drainClients(int clientsPerSecond) {
         loop.assertInside();
-        ReadinessMonitor look = monitor;
-        Scaling scales = scaling;
-        if (look == null || scales == null) {
+        ClusterProtocols met = protocols;
+        if (met == null) {
             throw new IllegalStateException("this node is starting");
         }
-        Set<NodeId> fit = scales.fit();
-        fit.remove(settings.self());
-        if (fit.isEmpty()) {
-            throw new IllegalStateException(
-                    "no other node could take over: none is there that is neither drained nor"
-                            + " leaving");
-        }
-        scales.drained(true);
-        look.drain(clientsPerSecond, settings.shutdownDelayMillis());
+        met.drain().clients(clientsPerSecond);
     }
 
     /** Undoes {@link #drainClients}: the node gets its share again. */
     public void resume() {
         loop.assertInside();
-        ReadinessMonitor look = monitor;
-        Scaling scales = scaling;
-        if (look != null && scales != null) {
-            scales.drained(false);
-            look.drain(0, 0);
+        ClusterProtocols met = protocols;
+        if (met != null) {
+            met.drain().undo();
         }
     }
 
     /** True from {@link #drainClients} to {@link #resume}. */
     boolean isDrained() {
         loop.assertInside();
-        return monitor != null && monitor.isDrained();
+        ClusterProtocols met = protocols;
+        return met != null && met.drain().isOn();
     }
 
     /**
@@ -499,36 +299,22 @@ public final class ClusterCore {
      */
     public CompletableFuture<Void> leave() {
         loop.assertInside();
-        return lease == null ? CompletableFuture.completedFuture(null) : lease.leave();
+        ClusterProtocols met = protocols;
+        return met == null ? CompletableFuture.completedFuture(null) : met.leave();
     }
 
     /** Who has left may have clients as long as it may go on: it is waited for, too. */
     private void awaitReattach(int shard, Runnable then) {
         Set<NodeId> others = new HashSet<>(ends.sender().others());
-        if (departed != null) {
-            others.addAll(departed.open());
+        ClusterProtocols met = protocols;
+        if (met != null) {
+            others.addAll(met.departed());
         }
         traffic().sessions().awaitReattach(shard, others, then);
     }
 
-    /** What is wanted there counts until the node acts on nothing any more. */
-    private Runnable gone(NodeId node) {
-        leaderships.leaders().lost(node);
-        Runnable then = traffic().gone(node);
-        return () -> {
-            routes.nodeGone(node);
-            then.run();
-        };
-    }
-
-    private MembersListener end() {
-        return new MembersListener() {
-            @Override
-            public void expelled(String reason) {
-                expelled.complete(reason);
-                joined.completeExceptionally(new IllegalStateException(reason));
-            }
-        };
+    private PublishGate publishGate() {
+        return Objects.requireNonNull(publishGate, "shardRouter comes first");
     }
 
     private Traffic traffic() {

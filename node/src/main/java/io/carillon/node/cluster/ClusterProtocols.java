@@ -1,0 +1,302 @@
+package io.carillon.node.cluster;
+
+import io.carillon.cluster.Epoch;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.Voter;
+import io.carillon.cluster.interest.Interest;
+import io.carillon.cluster.interest.InterestSettings;
+import io.carillon.cluster.lease.Lease;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.membership.MembersListener;
+import io.carillon.cluster.ownership.founding.BootstrapLoop;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
+import io.carillon.loop.Loop;
+import io.carillon.node.cluster.leaders.LeadershipHandover;
+import io.carillon.node.cluster.leaders.Leaderships;
+import io.carillon.node.cluster.leaders.ShardOpener;
+import io.carillon.node.cluster.lease.LeaseProtocol;
+import io.carillon.node.cluster.lease.MissedMessages;
+import io.carillon.node.cluster.lease.PublishGate;
+import io.carillon.node.cluster.members.DepartedNodes;
+import io.carillon.node.cluster.members.LiveIncarnations;
+import io.carillon.node.cluster.members.OtherMembers;
+import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.FullDiskProtocol;
+import io.carillon.node.cluster.messaging.PeerConnector;
+import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.node.cluster.messaging.PeerMessageType;
+import io.carillon.node.cluster.messaging.PeerSender;
+import io.carillon.node.cluster.messaging.RouteProtocol;
+import io.carillon.node.cluster.scaling.OperatorRequests;
+import io.carillon.node.cluster.scaling.Scaling;
+import io.carillon.peers.Starts;
+import io.carillon.peers.route.Routes;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * What runs between this node and the others once it is a member: routes, leaders, lease,
+ * bootstrap, scaling. The constructor registers each with the dispatcher of peers' messages; {@link
+ * #start} lets these in. On the cluster loop.
+ */
+final class ClusterProtocols {
+    /** What a {@link ClusterCore} has before it meets the others. */
+    record Parts(
+            Routes routes,
+            Leaderships leaderships,
+            Traffic traffic,
+            PublishGate publishGate,
+            LiveIncarnations incarnations,
+            Starts starts,
+            ClusterMetrics metrics) {}
+
+    private final CoreSettings settings;
+    private final CoreHost host;
+    private final Loop loop;
+    private final PeerSender sender;
+    private final PeerMessageDispatcher dispatcher;
+    private final Parts parts;
+    private final Leaderships leaderships;
+    private final Traffic traffic;
+    private final ClusterServices services;
+    private final CompletableFuture<Void> joined;
+
+    private final RouteProtocol routing;
+    private final LeaseProtocol leasing;
+    private final OtherMembers others;
+    private final PeerConnector connector;
+    private final DepartedNodes departed;
+    private final MissedMessages missed;
+    private final BootstrapLoop bootstrap;
+    private final Scaling scaling;
+    private final ReadinessMonitor readiness;
+    private final Drain drain;
+
+    /**
+     * Registers all protocols.
+     *
+     * @param joined completed when the node is ready for the first time, or failed
+     */
+    ClusterProtocols(
+            CoreSettings settings,
+            CoreHost host,
+            Parts parts,
+            ClusterServices services,
+            OperatorRequests requests,
+            CompletableFuture<Void> joined) {
+        this.settings = settings;
+        this.host = host;
+        this.loop = host.loop();
+        this.sender = host.ends().sender();
+        this.dispatcher = host.ends().dispatcher();
+        this.parts = parts;
+        this.leaderships = parts.leaderships();
+        this.traffic = parts.traffic();
+        this.services = services;
+        this.joined = joined;
+
+        routing = RouteProtocol.register(dispatcher, loop);
+        parts.metrics().joined(members(), routing);
+        announceLeaders();
+        leasing =
+                LeaseProtocol.register(
+                        dispatcher,
+                        settings.self(),
+                        host,
+                        members(),
+                        routing,
+                        traffic.sessions()::doubt);
+        others = new OtherMembers(members(), parts.starts());
+        connector = new PeerConnector(loop, host.links(), services.lookup(), this::greet);
+        departed =
+                new DepartedNodes(
+                        this::gone,
+                        connector::probeProcessEnded,
+                        leasing.lease()::outlast,
+                        leasing::ended,
+                        parts.incarnations());
+        missed = new MissedMessages(leasing.lease()::isHeld, services.missed());
+        followMembers();
+        bootstrap =
+                BootstrapProtocol.of(
+                        settings,
+                        new StoredBootstrapRecord(host.store(), ClusterCore.SPACE),
+                        loop,
+                        host.ends(),
+                        others,
+                        StandaloneData.isIn(host.store()));
+        scaling =
+                new Scaling(
+                        new Scaling.Dependencies(
+                                settings.placement(),
+                                members(),
+                                others,
+                                leaderships.leaders(),
+                                requests),
+                        settings.founding().shards(),
+                        settings.founding().replicas(),
+                        host);
+        readiness = gateByLease();
+        drain = new Drain(settings, sender, readiness, scaling);
+    }
+
+    private void announceLeaders() {
+        leaderships.said().shareThrough(services.map());
+        leaderships.register(dispatcher);
+        leaderships.announcer().start();
+    }
+
+    private void greet(NodeId node) {
+        sender.offer(node, Delivery.KEPT, PeerMessageType.MET, new byte[0]);
+    }
+
+    private void followMembers() {
+        members()
+                .keepWhile(
+                        peer ->
+                                !others.isLeaving(peer.node())
+                                        && leasing.lease()
+                                                .countsOn(peer.node(), peer.incarnation()));
+        sender.leaving(node -> departed.open().contains(node));
+        dispatcher.members(others::isThere);
+        dispatcher.on(PeerMessageType.LEAVING, (from, _) -> others.leaves(from));
+        dispatcher.on(
+                PeerMessageType.MET,
+                (from, start, _) -> {
+                    traffic.forgottenBy(from);
+                    missed.met(from, start);
+                });
+    }
+
+    /** Clients and messages pass only while this node holds its lease. */
+    private ReadinessMonitor gateByLease() {
+        Lease lease = leasing.lease();
+        parts.publishGate().setLease(lease);
+        traffic.deliveryGate().setLease(lease);
+        return new ReadinessMonitor(
+                loop,
+                services,
+                leaderships.leaderTable(),
+                parts.routes(),
+                traffic.serving(),
+                lease,
+                () -> {
+                    traffic.deliveryGate().open();
+                    missed.resumed();
+                },
+                parts.publishGate()::look,
+                settings.minorityGraceMillis(),
+                joined);
+    }
+
+    /**
+     * Lets the others' messages in, and founds the cluster or learns of its founding.
+     *
+     * @param onExpelled told why, if this node can't be of the cluster any more
+     */
+    void start(Consumer<String> onExpelled) {
+        FullDiskProtocol.start(loop, sender, dispatcher, leaderships.leaders(), traffic.shards());
+        dispatcher.open();
+        MembersListener end =
+                new MembersListener() {
+                    @Override
+                    public void expelled(String reason) {
+                        onExpelled.accept(reason);
+                    }
+                };
+        List.of(others, connector, departed, end).forEach(members()::listen);
+        parts.metrics().looked(readiness);
+        bootstrap
+                .start()
+                .whenComplete(
+                        (bootstrapRecord, failure) -> {
+                            if (bootstrapRecord == null) {
+                                joined.completeExceptionally(failure);
+                            } else {
+                                founded(bootstrapRecord);
+                            }
+                        });
+        readiness.start();
+    }
+
+    private void founded(BootstrapRecord bootstrapRecord) {
+        Interest interest =
+                parts.routes()
+                        .start(
+                                new Epoch(host.clock().millis(), 1),
+                                sender,
+                                services.pages(),
+                                traffic.dispatcher().retainedUnderWay(),
+                                InterestSettings.of(bootstrapRecord.secret()),
+                                leasing.lease());
+        routing.begin(interest);
+        openShards(bootstrapRecord);
+        drain.founded(
+                new LeadershipHandover(
+                        settings.self(),
+                        leaderships.leaders(),
+                        others,
+                        scaling::fit,
+                        transfer -> host.log().transfer(transfer.shard(), transfer.to()),
+                        loop,
+                        host.clock()));
+        scaling.start(bootstrapRecord.founders());
+        readiness.founded(scaling, interest);
+    }
+
+    private void openShards(BootstrapRecord bootstrapRecord) {
+        Voter self = settings.placement().voter();
+        StandaloneData.adopt(host.store(), self, bootstrapRecord);
+        ShardOpener opener =
+                new ShardOpener(
+                        self, host.log(), traffic.shards(), loop, joined::completeExceptionally);
+        opener.founded(bootstrapRecord);
+        host.ends().replicas().onAssigned(opener::assigned);
+    }
+
+    /** What is wanted there counts until the node acts on nothing any more. */
+    private Runnable gone(NodeId node) {
+        leaderships.leaders().lost(node);
+        Runnable then = traffic.gone(node);
+        return () -> {
+            parts.routes().nodeGone(node);
+            then.run();
+        };
+    }
+
+    /** Any thread. */
+    Members members() {
+        return services.members();
+    }
+
+    /** Any thread. */
+    Scaling scaling() {
+        return scaling;
+    }
+
+    Drain drain() {
+        return drain;
+    }
+
+    /** Those that are no members any more, and may still act. */
+    Set<NodeId> departed() {
+        return departed.open();
+    }
+
+    /** See {@link ClusterCore#rewritePages}. */
+    void rewritePages() {
+        Interest interest = routing.interest();
+        if (interest != null) {
+            interest.rewriteSharedPages();
+        }
+    }
+
+    /** See {@link ClusterCore#leave}. */
+    CompletableFuture<Void> leave() {
+        return leasing.leave();
+    }
+}

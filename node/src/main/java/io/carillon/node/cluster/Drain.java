@@ -1,0 +1,76 @@
+package io.carillon.node.cluster;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.ownership.DrainReport;
+import io.carillon.node.cluster.leaders.LeadershipHandover;
+import io.carillon.node.cluster.messaging.PeerMessageType;
+import io.carillon.node.cluster.messaging.PeerSender;
+import io.carillon.node.cluster.scaling.Scaling;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes work off this node: its shards before it stops, its clients when the operator asks. On the
+ * cluster loop.
+ */
+final class Drain {
+    private final CoreSettings settings;
+    private final PeerSender sender;
+    private final ReadinessMonitor readiness;
+    private final Scaling scaling;
+    private @Nullable LeadershipHandover handover;
+
+    Drain(CoreSettings settings, PeerSender sender, ReadinessMonitor readiness, Scaling scaling) {
+        this.settings = settings;
+        this.sender = sender;
+        this.readiness = readiness;
+        this.scaling = scaling;
+    }
+
+    /** From now on there are shards to hand over. */
+    void founded(LeadershipHandover ofShards) {
+        handover = ofShards;
+    }
+
+    static CompletableFuture<DrainReport> notFounded() {
+        return CompletableFuture.failedFuture(
+                new IllegalStateException("the cluster is not founded yet"));
+    }
+
+    /** See {@link ClusterCore#drain}. */
+    CompletableFuture<DrainReport> shards() {
+        readiness.stop();
+        if (handover == null) {
+            return notFounded();
+        }
+        scaling.stop();
+        sender.tellAll(Delivery.KEPT, PeerMessageType.LEAVING, new byte[0]);
+        return handover.all(settings.drain());
+    }
+
+    /** See {@link ClusterCore#drainClients}. */
+    void clients(int perSecond) {
+        Set<NodeId> fit = scaling.fit();
+        fit.remove(settings.self());
+        if (fit.isEmpty()) {
+            throw new IllegalStateException(
+                    "no other node could take over: none is there that is neither drained nor"
+                            + " leaving");
+        }
+        scaling.drained(true);
+        readiness.drain(perSecond, settings.shutdownDelayMillis());
+    }
+
+    /** Undoes {@link #clients}. */
+    void undo() {
+        scaling.drained(false);
+        readiness.drain(0, 0);
+    }
+
+    /** True from {@link #clients} to {@link #undo}. */
+    boolean isOn() {
+        return readiness.isDrained();
+    }
+}

@@ -1,0 +1,36 @@
+package io.carillon.node.cluster;
+
+import io.carillon.cluster.Voter;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.replication.raft.store.StandaloneState;
+import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Store;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a node stored when it ran alone: the first state of all shards, or of none. */
+final class StandaloneData {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+
+    private StandaloneData() {}
+
+    /** Whether this node ran alone, and stored something that no cluster has yet. */
+    static boolean isIn(Store store) {
+        return !StandaloneState.isReplicated(store) && !Spaces.isEmpty(store);
+    }
+
+    /** Makes it the shards' first state, if the cluster was founded on this node's. */
+    static void adopt(Store store, Voter self, BootstrapRecord bootstrapRecord) {
+        if (StandaloneState.isReplicated(store)) {
+            return; // it has begun
+        }
+        if (Spaces.isEmpty(store)) {
+            Spaces.clear(store); // counters, say, of sessions that are gone
+        } else if (bootstrapRecord.beginsWith(self)) {
+            StandaloneState.replicate(store, self.node(), bootstrapRecord.shards());
+            LOG.info(
+                    "the cluster begins with what this node stored when it ran alone; the other"
+                            + " nodes are filled with it");
+        }
+    }
+}
