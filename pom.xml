@@ -80,7 +80,7 @@
       ${carillon.test.compiler}
       -Xmx1500m</carillon.test.jvmArgs>
     <!-- Short lives: Java's second compiler, a concurrent collector, and hooks that only fuzzing needs, cost more than they bring. -->
-    <carillon.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -Djazzer.hooks=false</carillon.test.compiler>
+    <carillon.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -Djazzer.hooks=false</carillon.test.compiler>
 
     <!-- Tests that need more than Java have this tag; the profile `all` runs them, too. -->
     <tests.leftOut>programs</tests.leftOut>

@@ -277,6 +277,22 @@
               </target>
             </configuration>
           </execution>
+          <!-- For the nodes that tests start: to unpack it is a quarter of a start. Packages have it unpacked, too. -->
+          <execution>
+            <id>native-code-for-tests</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <unzip src="${project.build.directory}/rocksdb-linux/rocksdbjni-${rocksdb.version}.jar"
+                       dest="${project.build.directory}/native">
+                  <patternset includes="librocksdbjni-*"/>
+                </unzip>
+              </target>
+            </configuration>
+          </execution>
           <!-- Halves the time until a cluster is ready. Nodes run without it, so a failure is none of the build. -->
           <execution>
             <id>aot-cache</id>

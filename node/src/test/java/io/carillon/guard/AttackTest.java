@@ -35,9 +35,11 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -317,20 +319,22 @@ final class AttackTest {
                 new byte[(int) (Runtime.getRuntime().maxMemory() / 50 >> 20) + 1][1 << 20];
         try (GuardedNode node = new GuardedNode(folder, "mqtt.overload.heapPercent=1");
                 RawConnection client = node.connect("harmless")) {
-            await().until(
-                            () -> {
-                                System.gc();
-                                return node.metric("carillon_overload") > 0;
-                            });
+            awaitWhileCollecting(() -> node.metric("carillon_overload") > 0);
             assertEquals(ReasonCode.SERVER_BUSY, answer(node, "new"));
             assertEquals("{\"status\":\"ready\"}\n", node.page("/health/ready"));
-            await().until(
-                            () -> {
-                                System.gc();
-                                return node.metric("carillon_overload") == 2;
-                            });
+            awaitWhileCollecting(() -> node.metric("carillon_overload") == 2);
             assertServed(client); // what is on its way when reading stops
             assertEquals(1, ballast[0].length >> 20);
         }
+    }
+
+    /** The node judges the heap as a collection left it, and each takes a tenth of a second. */
+    private static void awaitWhileCollecting(Callable<Boolean> condition) {
+        await().pollInterval(Duration.ofMillis(500))
+                .until(
+                        () -> {
+                            System.gc();
+                            return condition.call();
+                        });
     }
 }

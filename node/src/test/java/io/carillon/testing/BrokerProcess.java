@@ -31,7 +31,8 @@ public final class BrokerProcess implements AutoCloseable {
     public static final String SHORT_LIFE =
             "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions"
                     + " -XX:-AOTReplayTraining -XX:ArchiveRelocationMode=0"
-                    + " -XX:+UseTransparentHugePages -Xmn16m -XX:-UsePerfData";
+                    + " -XX:+UseTransparentHugePages -Xmn16m -XX:-UsePerfData"
+                    + " -Djava.library.path=target/native";
 
     private static final String READY = "carillon ready";
     private static final String LEAK = "LEAK: ";

@@ -149,12 +149,23 @@ public final class Paho5Client extends TestClient implements MqttCallback {
     @Override
     public void close() {
         try {
-            if (client.isConnected()) {
-                client.disconnect(0).waitForCompletion(WAIT_MILLIS);
-            }
+            disconnectIfConnected();
             client.close(true);
         } catch (MqttException e) {
             throw new AssertionError("closing", e);
+        }
+    }
+
+    /** The broker may end the connection at the same moment. */
+    private void disconnectIfConnected() throws MqttException {
+        try {
+            if (client.isConnected()) {
+                client.disconnect(0).waitForCompletion(WAIT_MILLIS);
+            }
+        } catch (MqttException e) {
+            if (client.isConnected()) {
+                throw e;
+            }
         }
     }
 
