@@ -53,7 +53,7 @@ public final class LocalShardDelivery implements ShardDelivery {
             }
         }
         for (Target member : members) {
-            deliver(publication, member.subscriber().deliveryLoop(), Targets.of(member), receipt);
+            deliver(publication, member.subscriber().deliveryLoop(), member.alone(), receipt);
         }
         for (SharedSelection.One one : chosen) {
             deliver(publication, one, receipt);
@@ -65,7 +65,7 @@ public final class LocalShardDelivery implements ShardDelivery {
             Publication publication, SharedSelection.One one, @Nullable PublishReceipt receipt) {
         Target member = one.target();
         if (member != null) {
-            deliver(publication, member.subscriber().deliveryLoop(), Targets.of(member), receipt);
+            deliver(publication, member.subscriber().deliveryLoop(), member.alone(), receipt);
         } else if (one.selected().place() != FORMER_TRANSIENTS) {
             Purpose purpose = new Purpose.Member(one.selected().sharedFilter());
             ShardMessage shardMessage = new ShardMessage(publication, purpose, null);

@@ -13,7 +13,6 @@ import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Match;
 import io.carillon.topic.SharedGroup;
 import io.carillon.topic.Target;
-import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,7 +219,7 @@ public final class Router implements MessageRouter, ShardRouter {
         if (deliveryLoop >= eventLoops.length) {
             return false;
         }
-        eventLoops[deliveryLoop].deliver(publication, Targets.of(member), null);
+        eventLoops[deliveryLoop].deliver(publication, member.alone(), null);
         return true;
     }
 

@@ -329,7 +329,7 @@ final class Leadership {
                 TopicFilter filter = TopicFilter.of(text);
                 Target member = context.trie().pickAt(filter, context.deliveryLoop());
                 if (member != null) {
-                    enqueue(publication, Targets.of(member), receipt);
+                    enqueue(publication, member.alone(), receipt);
                 } else if (!queueing.isKnown(publication, text, receipt)) {
                     queueing.redispatch(publication, filter, "", receipt); // it left meanwhile
                 }

@@ -25,6 +25,9 @@ public final class Target {
     /** What serves the subscriber's own messages: this, a lesser target, or null for none. */
     private final @Nullable Target own;
 
+    /** Made at first use, by whichever thread: its fields are final. */
+    private @Nullable Targets alone;
+
     /** The target of one subscription. */
     Target(Subscriber subscriber, Subscription subscription) {
         this.subscriber = subscriber;
@@ -81,6 +84,16 @@ public final class Target {
 
     public Subscriber subscriber() {
         return subscriber;
+    }
+
+    /** Just this one, as a member of a shared group gets its messages. */
+    public Targets alone() {
+        Targets made = alone;
+        if (made == null) {
+            made = Targets.of(this);
+            alone = made;
+        }
+        return made;
     }
 
     /** The most that the matching subscriptions grant; the message's own QoS may be lower. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.loop.GuardedClock;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
@@ -11,12 +12,17 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.TurnWriter;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.LoopTargets;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests what other threads hand to an event loop. */
@@ -66,6 +72,37 @@ final class EventLoopDeliveryTest {
         deliveryLoop.deliver(
                 new Publication(message, QoS.AT_MOST_ONCE, false, "w"), targets.targets(), null);
         assertFalse(deliveryLoop.congested());
+    }
+
+    @Test
+    void theTimeIsReadOnceInATurnThatWrites() {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        EventLoopDelivery deliveryLoop =
+                new EventLoopDelivery(0, channel.eventLoop(), 1_000, new TestBroker().memory);
+        AtomicLong now = new AtomicLong(1);
+        GuardedClock clock = new GuardedClock(() -> Instant.ofEpochMilli(now.get()), now::get);
+        assertEquals(1, deliveryLoop.earliestMillis(clock));
+        now.set(2);
+        assertEquals(2, deliveryLoop.earliestMillis(clock), "no turn is open");
+
+        AtomicLong atItsEnd = new AtomicLong();
+        deliveryLoop.flushLater(
+                new TurnWriter() {
+                    @Override
+                    public void flush() {
+                        assertEquals(2, deliveryLoop.earliestMillis(clock));
+                        now.set(3);
+                        atItsEnd.set(deliveryLoop.earliestMillis(clock));
+                    }
+
+                    @Override
+                    public ByteBufAllocator allocator() {
+                        return channel.alloc();
+                    }
+                });
+        channel.runPendingTasks();
+        assertEquals(2, atItsEnd.get());
+        assertEquals(3, deliveryLoop.earliestMillis(clock));
     }
 
     private static void awaitQuietly(CountDownLatch latch) {

@@ -24,6 +24,10 @@ final class StalePublishFilterTest {
     void publishersAreOnTheirOwn() {
         assertFalse(isLate("p", 6));
         assertFalse(isLate("q", 5));
+        assertTrue(isLate("p", 5));
+        assertTrue(isLate("p", 5));
+        assertFalse(isLate("q", 6));
+        assertTrue(isLate("q", 5));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 final class PublishEncoder {
     private static final int EXPIRY_BYTES = 5;
     private static final int ALIAS_BYTES = 3;
+    private static final byte[] NO_NAME = {};
 
     private final boolean v5;
     private final InstantSource clock;
@@ -35,15 +36,16 @@ final class PublishEncoder {
     /** Writes all but the payload. */
     void writeHeader(Publish packet, ByteBuf out) {
         Message message = packet.message();
-        out.writeByte(firstByte(packet));
-        VariableByteInteger.write(headBytes(packet) + message.payload().length, out);
-        if (aliased(packet)) {
-            out.writeShort(0);
+        int remaining = headBytes(packet) + message.payload().length;
+        byte[] topic = aliased(packet) ? NO_NAME : message.topic().utf8();
+        if (remaining < 0x80) { // a short message: type, length and the topic's length in one write
+            out.writeInt(firstByte(packet) << 24 | remaining << 16 | topic.length);
         } else {
-            byte[] topic = message.topic().utf8();
+            out.writeByte(firstByte(packet));
+            VariableByteInteger.write(remaining, out);
             out.writeShort(topic.length);
-            out.writeBytes(topic);
         }
+        out.writeBytes(topic);
         if (packet.qos().acknowledged()) {
             out.writeShort(packet.packetId());
         }

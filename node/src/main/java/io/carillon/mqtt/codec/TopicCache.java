@@ -23,21 +23,21 @@ final class TopicCache {
     private final int[] hashes = new int[ENTRIES];
     private final @Nullable Topic[] topics = new Topic[ENTRIES];
 
-    static int hash(ByteBuf in, int from, int length) {
-        long hash = length;
-        int i = 0;
-        for (; i <= length - Long.BYTES; i += Long.BYTES) {
-            hash = (hash ^ in.getLongLE(from + i)) * MULTIPLIER;
-            hash ^= hash >>> 32;
-        }
-        for (; i < length; i++) {
-            hash = (hash ^ in.getByte(from + i)) * MULTIPLIER;
-        }
-        return (int) (hash ^ (hash >>> 32));
-    }
+    /** Most clients publish to one topic again and again: that needs no hash. */
+    private @Nullable Topic last;
 
     /** The topic with these bytes, or null. */
-    @Nullable Topic find(ByteBuf in, int from, int length, int hash) {
+    @Nullable Topic find(ByteBuf in, int from, int length) {
+        Topic topic = last;
+        if (topic == null || !same(topic.utf8(), in, from, length)) {
+            topic = search(in, from, length);
+            last = topic;
+        }
+        return topic;
+    }
+
+    private @Nullable Topic search(ByteBuf in, int from, int length) {
+        int hash = hash(in, from, length);
         int entry = entry(hash);
         Topic topic = topics[entry];
         if (topic != null && hashes[entry] == hash && same(topic.utf8(), in, from, length)) {
@@ -51,33 +51,59 @@ final class TopicCache {
         return null;
     }
 
-    void put(Topic topic, int hash) {
+    /** Remembers the topic with these bytes. */
+    void put(Topic topic, ByteBuf in, int from) {
+        int hash = hash(in, from, topic.utf8().length);
         int entry = entry(hash);
         hashes[entry ^ 1] = hashes[entry];
         topics[entry ^ 1] = topics[entry];
         hashes[entry] = hash;
         topics[entry] = topic;
+        last = topic;
     }
 
     private static int entry(int hash) {
         return hash & (ENTRIES - 1);
     }
 
+    private static int hash(ByteBuf in, int from, int length) {
+        long hash = length;
+        if (length < Long.BYTES) {
+            for (int i = 0; i < length; i++) {
+                hash = mix(hash, in.getByte(from + i));
+            }
+            return (int) hash;
+        }
+        int lastWord = length - Long.BYTES;
+        for (int i = 0; i < lastWord; i += Long.BYTES) {
+            hash = mix(hash, in.getLongLE(from + i));
+        }
+        return (int) mix(mix(hash, in.getLongLE(from + lastWord)), 0);
+    }
+
+    private static long mix(long hash, long word) {
+        long product = (hash ^ word) * MULTIPLIER;
+        return product ^ product >>> 32;
+    }
+
+    /** Word by word, the last one first: topics mostly differ at their end. */
     private static boolean same(byte[] utf8, ByteBuf in, int from, int length) {
         if (utf8.length != length) {
             return false;
         }
-        int i = 0;
-        for (; i <= length - Long.BYTES; i += Long.BYTES) {
+        if (length < Long.BYTES) {
+            for (int i = 0; i < length; i++) {
+                if (utf8[i] != in.getByte(from + i)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+        for (int i = length - Long.BYTES; i > 0; i -= Long.BYTES) {
             if ((long) LONG.get(utf8, i) != in.getLongLE(from + i)) {
                 return false;
             }
         }
-        for (; i < length; i++) {
-            if (utf8[i] != in.getByte(from + i)) {
-                return false;
-            }
-        }
-        return true;
+        return (long) LONG.get(utf8, 0) == in.getLongLE(from);
     }
 }

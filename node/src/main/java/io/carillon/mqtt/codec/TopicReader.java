@@ -26,11 +26,10 @@ final class TopicReader {
             return check(from, length);
         }
         TopicCache cache = cache();
-        int hash = TopicCache.hash(body.buffer(), from, length);
-        Topic topic = cache.find(body.buffer(), from, length, hash);
+        Topic topic = cache.find(body.buffer(), from, length);
         if (topic == null) {
             topic = check(from, length);
-            cache.put(topic, hash);
+            cache.put(topic, body.buffer(), from);
         }
         return topic;
     }

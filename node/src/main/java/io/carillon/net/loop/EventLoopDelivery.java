@@ -2,6 +2,7 @@ package io.carillon.net.loop;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.loop.TimeOfDay;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
@@ -32,6 +33,8 @@ public final class EventLoopDelivery implements DeliveryLoop {
         }
     }
 
+    private static final long NOT_READ = Long.MIN_VALUE;
+
     private final int index;
     private final EventLoop loop;
     private final long inboxBytesMax;
@@ -47,6 +50,9 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private final Runnable drain = this::drain;
     private final Runnable flush = this::flush;
     private volatile @Nullable Watcher watcher;
+
+    /** The time of this turn, once something is written in it and somebody has asked. */
+    private long turnMillis = NOT_READ;
 
     public EventLoopDelivery(int index, EventLoop loop, long inboxBytesMax, LoopMemory memory) {
         this.index = index;
@@ -142,6 +148,22 @@ public final class EventLoopDelivery implements DeliveryLoop {
         unflushed.add(writer);
     }
 
+    /**
+     * The time by which messages expire, read once for all that leave at the end of this turn: a
+     * reading for each would be a tenth of its cost.
+     */
+    @OnEventLoop
+    public long earliestMillis(TimeOfDay clock) {
+        if (turnMillis != NOT_READ) {
+            return turnMillis;
+        }
+        long now = clock.earliestMillis();
+        if (!unflushed.isEmpty()) { // else nothing would end this turn
+            turnMillis = now;
+        }
+        return now;
+    }
+
     private void flush() {
         // By index: a flush may fail and close the connection, which writes and adds itself.
         for (int i = 0; i < unflushed.size(); i++) {
@@ -149,6 +171,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
         }
         memory.look(unflushed.getFirst().allocator());
         unflushed.clear();
+        turnMillis = NOT_READ;
     }
 
     private void drain() {

@@ -178,8 +178,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         if (connection.out().takesNoMore()) {
             return DropListener.Cause.SLOW_READER;
         }
-        if (message.expiresAtMillis() != Message.NEVER
-                && message.expired(broker.clock().earliestMillis())) {
+        if (message.expiresAtMillis() != Message.NEVER && message.expired(nowMillis())) {
             return DropListener.Cause.EXPIRED;
         }
         Publish packet = new Publish(message, qos, retain, false, 0, identifiers, 0);
@@ -189,7 +188,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     /** Sends QoS 1 and 2 messages as far as the client and the channel take them. */
     private void sendWaiting() {
         while (session.waiting() > 0 && !connection.out().congested()) {
-            Publish next = session.next(broker.clock().earliestMillis());
+            Publish next = session.next(nowMillis());
             if (next == null) {
                 break;
             }
@@ -202,6 +201,10 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
             }
         }
         account();
+    }
+
+    private long nowMillis() {
+        return connection.deliveryLoop().earliestMillis(broker.clock());
     }
 
     /** Who has subscribed under the rules in force may get what comes. */

@@ -10,7 +10,6 @@ import io.carillon.shard.api.ShardMessage.Purpose;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Target;
-import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
 import java.util.List;
 import java.util.function.Supplier;
@@ -57,7 +56,7 @@ public final class LocalSharedMembers {
             redispatch(publication, filter, share);
         } else {
             DeliveryLoop deliveryLoop = eventLoops.get(member.subscriber().deliveryLoop());
-            deliveryLoop.deliver(publication, Targets.of(member), null);
+            deliveryLoop.deliver(publication, member.alone(), null);
             share.done(ReasonCode.SUCCESS);
         }
     }

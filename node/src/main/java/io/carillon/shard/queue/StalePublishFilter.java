@@ -15,6 +15,10 @@ public final class StalePublishFilter {
     /** The newest attachment of each publisher. */
     private final Map<String, Long> newest = new LinkedHashMap<>(0, 0.75f, true);
 
+    // The youngest entry of that map: a publisher's messages come in runs.
+    private String lastPublisher = "";
+    private long lastNewest;
+
     /**
      * True if it comes by way of a former connection; else the connection is the newest known. What
      * an exactly-once publisher has numbered never does: it is known by that, whatever its way.
@@ -25,10 +29,13 @@ public final class StalePublishFilter {
         if (publisher == null || attachment == 0 || publication.sequence() != null) {
             return false;
         }
-        long known = newest.merge(publisher, attachment, Math::max);
-        if (newest.size() > PUBLISHERS_MAX) {
-            newest.remove(newest.keySet().iterator().next());
+        if (attachment != lastNewest || !publisher.equals(lastPublisher)) {
+            lastPublisher = publisher;
+            lastNewest = newest.merge(publisher, attachment, Math::max);
+            if (newest.size() > PUBLISHERS_MAX) {
+                newest.remove(newest.keySet().iterator().next());
+            }
         }
-        return known > attachment;
+        return lastNewest > attachment;
     }
 }

@@ -148,6 +148,20 @@ class PacketDecoderTest {
         }
     }
 
+    /** Names are compared in words of eight bytes, which overlap. */
+    @Test
+    void aTopicThatDiffersInAnyOneByteIsAnother() throws MalformedPacket {
+        connect(MqttVersion.V3_1_1);
+        for (int length = 1; length <= 26; length++) {
+            String usual = "a".repeat(length);
+            for (int at = 0; at < length; at++) {
+                String other = usual.substring(0, at) + "b" + usual.substring(at + 1);
+                assertEquals(usual, topicOf("30 ( s'" + usual + "' 'x' )").name());
+                assertEquals(other, topicOf("30 ( s'" + other + "' 'x' )").name());
+            }
+        }
+    }
+
     @Test
     void aLongTopicIsNotRemembered() throws MalformedPacket {
         connect(MqttVersion.V3_1_1);
