@@ -277,7 +277,7 @@
               </target>
             </configuration>
           </execution>
-          <!-- For the nodes that tests start: to unpack it is a quarter of a start. Packages have it unpacked, too. -->
+          <!-- For the nodes that tests start: each would unpack it anew. Packages have it unpacked, too. -->
           <execution>
             <id>native-code-for-tests</id>
             <phase>pre-integration-test</phase>

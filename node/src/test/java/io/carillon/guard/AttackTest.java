@@ -328,7 +328,7 @@ final class AttackTest {
         }
     }
 
-    /** The node judges the heap as a collection left it, and each takes a tenth of a second. */
+    /** The node judges the heap as a collection left it, and full collections are costly. */
     private static void awaitWhileCollecting(Callable<Boolean> condition) {
         await().pollInterval(Duration.ofMillis(500))
                 .until(

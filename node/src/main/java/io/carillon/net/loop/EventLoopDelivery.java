@@ -150,7 +150,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
 
     /**
      * The time by which messages expire, read once for all that leave at the end of this turn: a
-     * reading for each would be a tenth of its cost.
+     * reading for each would be a twentieth of its cost.
      */
     @OnEventLoop
     public long earliestMillis(TimeOfDay clock) {
