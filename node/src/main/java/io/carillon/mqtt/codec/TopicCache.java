@@ -26,34 +26,30 @@ final class TopicCache {
     /** Most clients publish to one topic again and again: that needs no hash. */
     private @Nullable Topic last;
 
-    /** The topic with these bytes, or null. */
-    @Nullable Topic find(ByteBuf in, int from, int length) {
+    /** The topic that was found or put last, if it has these bytes; else null. */
+    @Nullable Topic last(ByteBuf in, int from, int length) {
         Topic topic = last;
-        if (topic == null || !same(topic.utf8(), in, from, length)) {
-            topic = search(in, from, length);
-            last = topic;
-        }
-        return topic;
+        return topic != null && same(topic.utf8(), in, from, length) ? topic : null;
     }
 
-    private @Nullable Topic search(ByteBuf in, int from, int length) {
-        int hash = hash(in, from, length);
+    /** The topic with these bytes and their {@link #hash}, or null. */
+    @Nullable Topic find(int hash, ByteBuf in, int from, int length) {
         int entry = entry(hash);
         Topic topic = topics[entry];
         if (topic != null && hashes[entry] == hash && same(topic.utf8(), in, from, length)) {
+            last = topic;
             return topic;
         }
         entry ^= 1;
         topic = topics[entry];
         if (topic != null && hashes[entry] == hash && same(topic.utf8(), in, from, length)) {
+            last = topic;
             return topic;
         }
         return null;
     }
 
-    /** Remembers the topic with these bytes. */
-    void put(Topic topic, ByteBuf in, int from) {
-        int hash = hash(in, from, topic.utf8().length);
+    void put(int hash, Topic topic) {
         int entry = entry(hash);
         hashes[entry ^ 1] = hashes[entry];
         topics[entry ^ 1] = topics[entry];
@@ -66,7 +62,7 @@ final class TopicCache {
         return hash & (ENTRIES - 1);
     }
 
-    private static int hash(ByteBuf in, int from, int length) {
+    static int hash(ByteBuf in, int from, int length) {
         long hash = length;
         if (length < Long.BYTES) {
             for (int i = 0; i < length; i++) {

@@ -26,18 +26,24 @@ final class TopicReader {
             return check(from, length);
         }
         TopicCache cache = cache();
-        Topic topic = cache.find(body.buffer(), from, length);
-        if (topic == null) {
-            topic = check(from, length);
-            cache.put(topic, body.buffer(), from);
-        }
-        return topic;
+        Topic last = cache.last(body.buffer(), from, length);
+        return last != null ? last : findOrCheck(cache, from, length);
     }
 
     /** The same, for a topic that is not expected again. */
     @Nullable Topic readOnce() throws MalformedPacket {
         int length = body.u16();
         return length == 0 ? null : check(body.advance(length), length);
+    }
+
+    private Topic findOrCheck(TopicCache cache, int from, int length) throws MalformedPacket {
+        int hash = TopicCache.hash(body.buffer(), from, length);
+        Topic topic = cache.find(hash, body.buffer(), from, length);
+        if (topic == null) {
+            topic = check(from, length);
+            cache.put(hash, topic);
+        }
+        return topic;
     }
 
     private TopicCache cache() {
