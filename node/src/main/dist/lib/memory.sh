@@ -33,6 +33,10 @@ memory_limit() {
 find_memory_options() {
     # What was freed goes back to the system.
     memory_opts=-XX:TrimNativeHeapInterval=15000
+    # That trim leaves out the free end of a thread's arena, of which glibc by itself keeps up to 64 MiB.
+    export MALLOC_TRIM_THRESHOLD_="${MALLOC_TRIM_THRESHOLD_:-4194304}"
+    # With the one set, glibc no longer raises the other, and would map each block of a write buffer anew.
+    export MALLOC_MMAP_THRESHOLD_="${MALLOC_MMAP_THRESHOLD_:-8388608}"
     mib=$(memory_limit)
     [ "${mib:-0}" -ge 200 ] || return 0
     # Code, classes and threads take 150 MiB. Half of the rest is the heap's; the node divides the other half.

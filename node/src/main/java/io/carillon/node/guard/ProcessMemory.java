@@ -1,25 +1,32 @@
 package io.carillon.node.guard;
 
+import static java.util.Map.entry;
+
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import com.sun.management.VMOption;
 import io.carillon.storage.rocks.RocksFigure;
 import io.carillon.storage.rocks.RocksStore;
 import java.lang.management.ManagementFactory;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map.Entry;
 
 /** The heap and the store's write buffers of this process. One thread at a time. */
 final class ProcessMemory implements MemoryRelease.Memory {
     /** With these G1 marks the heap beside the running program, and shrinks it. */
-    private static final Map<String, String> RELEASING =
-            Map.of("G1PeriodicGCInterval", "2000", "MaxHeapFreeRatio", "50");
+    private static final List<Entry<String, String>> MARKING =
+            List.of(entry("G1PeriodicGCInterval", "2000"), entry("MaxHeapFreeRatio", "50"));
 
     /** Marking leaves garbage between live objects. Compacting so little takes some 50 ms. */
     private static final long COMPACTED_BYTES_MAX = 96L << 20;
 
+    /** Free heap that a peak has touched stays resident. Java wants the minimum lowered first. */
+    private static final List<Entry<String, String>> COMPACTING =
+            List.of(entry("MinHeapFreeRatio", "10"), entry("MaxHeapFreeRatio", "25"));
+
     private final RocksStore store;
-    private final Map<String, String> before = new HashMap<>();
+    private List<VMOption> beforeMarking = List.of();
 
     ProcessMemory(RocksStore store) {
         this.store = store;
@@ -37,26 +44,45 @@ final class ProcessMemory implements MemoryRelease.Memory {
 
     @Override
     public void release(boolean on) {
-        HotSpotDiagnosticMXBean java =
-                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        if (!on) {
-            before.forEach(java::setVMOption);
-            before.clear();
-            Runtime heap = Runtime.getRuntime();
-            if (heap.totalMemory() - heap.freeMemory() < COMPACTED_BYTES_MAX) {
-                Thread.ofVirtual().name("heap-compaction").start(System::gc);
-            }
+        if (on) {
+            Thread.ofVirtual().name("store-flush").start(store::emptyWriteBuffers);
+            beforeMarking = set(MARKING);
             return;
         }
-        Thread.ofVirtual().name("store-flush").start(store::emptyWriteBuffers);
-        RELEASING.forEach(
-                (name, value) -> {
-                    VMOption option = java.getVMOption(name);
-                    if (!isUsers(option) && !isUsers(java.getVMOption("MinHeapFreeRatio"))) {
-                        before.put(name, option.getValue());
-                        java.setVMOption(name, value);
-                    }
-                });
+        restore(beforeMarking);
+        Runtime heap = Runtime.getRuntime();
+        if (heap.totalMemory() - heap.freeMemory() < COMPACTED_BYTES_MAX) {
+            Thread.ofVirtual().name("heap-compaction").start(ProcessMemory::compact);
+        }
+    }
+
+    static void compact() {
+        List<VMOption> before = set(COMPACTING);
+        System.gc();
+        restore(before);
+    }
+
+    /** Sets Java's options, and returns those that it has changed as they were. */
+    private static List<VMOption> set(List<Entry<String, String>> options) {
+        List<VMOption> before = new ArrayList<>();
+        for (Entry<String, String> wanted : options) {
+            VMOption option = java().getVMOption(wanted.getKey());
+            if (!isUsers(option) && !isUsers(java().getVMOption("MinHeapFreeRatio"))) {
+                before.add(option);
+                java().setVMOption(wanted.getKey(), wanted.getValue());
+            }
+        }
+        return before;
+    }
+
+    private static void restore(List<VMOption> before) {
+        for (VMOption option : before.reversed()) {
+            java().setVMOption(option.getName(), option.getValue());
+        }
+    }
+
+    private static HotSpotDiagnosticMXBean java() {
+        return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     }
 
     /** What the operator has chosen stays. */

@@ -164,8 +164,9 @@ final class Tuning implements AutoCloseable {
                         TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
                                 DELETION_WINDOW_ENTRIES, DELETION_TRIGGER_ENTRIES, 0));
         // Blocks of deleted tables leave the cache, and give their memory back. No setter either.
+        // With a lower value RocksDB gives up on a table whose first blocks are not cached.
         Properties uncache = new Properties();
-        uncache.setProperty("uncache_aggressiveness", "300");
+        uncache.setProperty("uncache_aggressiveness", "10000");
         Options single =
                 owned(
                         new Options(
