@@ -3,6 +3,7 @@ package io.carillon.compare;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * A broker that the comparison can start.
@@ -13,7 +14,7 @@ import java.util.OptionalInt;
  * @param folder in which it is started, which holds its configuration
  * @param configuration the files in that folder that say how it is configured
  * @param nodes the same broker as a cluster; empty if it has none
- * @param queuesOnly true if it is there to show what queues on disk cost, and for nothing else
+ * @param loads those that it is there for
  */
 record Broker(
         String name,
@@ -25,9 +26,19 @@ record Broker(
         List<String> configuration,
         List<String> command,
         List<Broker> nodes,
-        boolean queuesOnly) {
+        Loads loads) {
+    enum Loads {
+        ALL,
+        /** To show what queues on disk cost. */
+        QUEUES,
+        /** Each publisher has one subscriber, at QoS 0 or 1. */
+        PAIRS
+    }
 
-    /** It gets that part of a load's messages: each of them waits for the disk. */
+    private static final Set<String> PAIRS =
+            Set.of("pairs-q0", "pairs-q1", "single-q1", "wildcards-q0");
+
+    /** One that is there for queues gets that part of the messages: each waits for the disk. */
     private static final int QUEUES_ONLY_PART = 100;
 
     Broker(
@@ -47,7 +58,7 @@ record Broker(
                 List.of(configuration),
                 command,
                 List.of(),
-                false);
+                Loads.ALL);
     }
 
     Broker withNodes(List<Broker> cluster) {
@@ -61,23 +72,27 @@ record Broker(
                 configuration,
                 command,
                 cluster,
-                queuesOnly);
+                loads);
     }
 
-    Broker forQueuesOnly() {
+    Broker only(Loads some) {
         return new Broker(
-                name, version, storage, port, tlsPort, folder, configuration, command, nodes, true);
+                name, version, storage, port, tlsPort, folder, configuration, command, nodes, some);
     }
 
     boolean takes(LoadCase load) {
         if (load.section() == Section.CLUSTER) {
             return !nodes.isEmpty();
         }
-        return !queuesOnly || load.figures().contains(Figure.ENQUEUED);
+        return switch (loads) {
+            case ALL -> true;
+            case QUEUES -> load.figures().contains(Figure.ENQUEUED);
+            case PAIRS -> PAIRS.contains(load.name());
+        };
     }
 
     /** The load as this broker gets it. */
     LoadCase share(LoadCase load) {
-        return queuesOnly ? load.shortened(QUEUES_ONLY_PART) : load;
+        return loads == Loads.QUEUES ? load.shortened(QUEUES_ONLY_PART) : load;
     }
 }

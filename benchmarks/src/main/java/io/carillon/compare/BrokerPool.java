@@ -13,8 +13,8 @@ import java.util.function.Predicate;
  * are warm. Any thread: the shutdown hook closes them.
  */
 final class BrokerPool implements AutoCloseable {
-    /** The kernel counts in steps of 10 ms, so this is two of them. */
-    private static final double IDLE_CORES_MAX = 0.05;
+    /** What brokers at rest use together at most. The kernel counts in steps of 10 ms. */
+    static final double IDLE_CORES_MAX = 0.05;
 
     private static final int LOOK_EVERY_MILLIS = 500;
     private static final int IDLE_LOOKS_MAX = 40;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,6 +58,7 @@ final class BrokerSetups {
         setups.put("flashmq", this::flashMq);
         setups.put("hivemq", this::hiveMq);
         setups.put("mosquitto", this::mosquitto);
+        setups.put("relay", this::relay);
         Set<String> names = options.brokers().isEmpty() ? setups.keySet() : options.brokers();
         if (!setups.keySet().containsAll(names)) {
             throw new CompareException("--brokers takes some of " + setups.keySet());
@@ -204,7 +206,29 @@ final class BrokerSetups {
                         folder,
                         "broker.xml",
                         command)
-                .forQueuesOnly();
+                .only(Broker.Loads.QUEUES);
+    }
+
+    private Broker relay() throws CompareException {
+        BrokerFolder folder = BrokerFolder.make(project.work().resolve("relay"));
+        List<String> command =
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        RelayMain.class.getName(),
+                        Integer.toString(folder.port()));
+        return new Broker(
+                "relay",
+                Version.TEXT,
+                "not at all: it only copies bytes",
+                folder.port(),
+                OptionalInt.empty(),
+                folder.path(),
+                List.of(),
+                command,
+                List.of(),
+                Broker.Loads.PAIRS);
     }
 
     private BrokerFolder folder(String name) throws CompareException, InterruptedException {

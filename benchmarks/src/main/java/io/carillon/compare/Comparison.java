@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Comparison {
     private static final double MICROS_PER_NANO = 1e-3;
+    private static final int TRIES = 3;
 
     private final BrokerPool pool;
     private final List<ExternalBroker> given;
@@ -72,10 +73,22 @@ final class Comparison {
             return;
         }
         try {
-            add(load, measure(broker.share(load), pool.target(broker, load), round));
+            add(load, measureUndisturbed(load, broker, round));
         } catch (CompareException e) {
             String cause = pool.alive(broker.name()) ? "" : "the broker has ended: ";
             add(load, Outcome.failed(load.name(), broker.name(), round, cause + e.getMessage()));
+        }
+    }
+
+    /** A broker at rest may begin to tidy up at any time; then the run is made again. */
+    private Outcome measureUndisturbed(LoadCase load, Broker broker, int round)
+            throws CompareException, InterruptedException {
+        for (int tries = 1; ; tries++) {
+            Outcome outcome = measure(broker.share(load), pool.target(broker, load), round);
+            boolean faulty = !outcome.report().orElseThrow().faults().isEmpty();
+            if (outcome.othersCores() <= BrokerPool.IDLE_CORES_MAX || faulty || tries == TRIES) {
+                return outcome;
+            }
         }
     }
 

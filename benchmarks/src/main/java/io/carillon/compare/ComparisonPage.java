@@ -18,8 +18,6 @@ record ComparisonPage(
         Map<String, String> missing,
         Results results,
         ComparisonTables tables) {
-    /** A broker that should be idle uses at most so much, in cores. */
-    private static final double IDLE_CORES_MAX = 0.05;
 
     String text() {
         StringBuilder page = new StringBuilder();
@@ -68,7 +66,7 @@ record ComparisonPage(
                 Locale.ROOT,
                 "%nWhile one broker was measured, the others together used at most %.3f cores%s.%n",
                 cores,
-                cores > IDLE_CORES_MAX ? ", WHICH IS TOO MUCH: measure again" : "");
+                cores > BrokerPool.IDLE_CORES_MAX ? ", WHICH IS TOO MUCH: measure again" : "");
     }
 
     private static void appendSection(StringBuilder page, String title, String text) {

@@ -55,7 +55,8 @@ final class Options {
     @Option(
             names = "--brokers",
             paramLabel = "LIST",
-            description = "of carillon, artemis, flashmq, hivemq, mosquitto (those installed)")
+            description =
+                    "of carillon, artemis, flashmq, hivemq, mosquitto, relay (those installed)")
     private @Nullable String brokers;
 
     @Option(

@@ -1,6 +1,7 @@
 package io.carillon.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
@@ -10,7 +11,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script compares the distribution's broker with Mosquitto, where that is installed. */
+/**
+ * The script compares the distribution's broker with the relay, and with Mosquitto if it is there.
+ */
 final class CompareIT {
     @TempDir Path folder;
 
@@ -22,7 +25,7 @@ final class CompareIT {
                 new ProcessBuilder(
                                 Path.of("compare").toAbsolutePath().toString(),
                                 "--brokers",
-                                mosquitto ? "carillon,mosquitto" : "carillon",
+                                mosquitto ? "carillon,mosquitto,relay" : "carillon,relay",
                                 "--scenarios",
                                 "pairs-q0,fan-out-q0",
                                 "--rounds",
@@ -50,6 +53,10 @@ final class CompareIT {
         RunReport report = readReport("pairs-q0-carillon-1.json");
         assertTrue(report.number("delivered").orElse(0) > 0, page);
         assertTrue(report.memoryBytes().orElse(0) > 0, page);
+        RunReport relayed = readReport("pairs-q0-relay-1.json");
+        assertTrue(relayed.number("delivered").orElse(0) > 0, page);
+        assertTrue(relayed.faults().isEmpty(), page);
+        assertFalse(Files.exists(folder.resolve("results/raw/fan-out-q0-relay-1.json")));
         assertTrue(read(folder.resolve("results/comparison.svg")).contains("<polygon"));
         assertTrue(Files.exists(folder.resolve("results/conf/carillon-carillon.yaml")));
     }
