@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:35387
+    bind: 127.0.0.1:43913
   tls:
     type: mqtts
-    bind: 127.0.0.1:40801
+    bind: 127.0.0.1:39883
     tls:
       certificate: server.pem
       privateKey: server.key

@@ -2,11 +2,11 @@
 <hivemq>
   <listeners>
     <tcp-listener>
-      <port>41747</port>
+      <port>38835</port>
       <bind-address>127.0.0.1</bind-address>
     </tcp-listener>
     <tls-tcp-listener>
-      <port>46197</port>
+      <port>41983</port>
       <bind-address>127.0.0.1</bind-address>
       <tls>
         <keystore>

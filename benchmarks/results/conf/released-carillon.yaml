@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:46467
+    bind: 127.0.0.1:46691
   tls:
     type: mqtts
-    bind: 127.0.0.1:46149
+    bind: 127.0.0.1:43781
     tls:
       certificate: server.pem
       privateKey: server.key
