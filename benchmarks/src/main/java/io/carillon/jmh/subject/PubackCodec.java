@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
@@ -22,6 +23,7 @@ public class PubackCodec {
     MqttVersion version = MqttVersion.V5;
 
     private ByteBuf in = Unpooled.EMPTY_BUFFER;
+    private ByteBuffer view = in.nioBuffer();
     private ByteBuf out = Unpooled.EMPTY_BUFFER;
     private PacketDecoder decoder;
     private PacketEncoder encoder;
@@ -31,6 +33,7 @@ public class PubackCodec {
     public void setUp() throws Exception {
         in = Sample.bytes(version, new Puback(packetId), 1);
         out = in.alloc().directBuffer(2 * in.readableBytes());
+        view = in.nioBuffer();
         decoder = Sample.decoder(version);
         encoder = new PacketEncoder(version, Sample.CLOCK);
     }
@@ -43,8 +46,8 @@ public class PubackCodec {
 
     @Benchmark
     public @Nullable Packet decode() throws Exception {
-        in.readerIndex(0);
-        return decoder.decode(in);
+        view.rewind();
+        return decoder.decode(view);
     }
 
     @Benchmark

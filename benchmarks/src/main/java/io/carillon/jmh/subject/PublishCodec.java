@@ -7,6 +7,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
@@ -27,6 +28,7 @@ public class PublishCodec {
     int payloadBytes;
 
     private ByteBuf in = Unpooled.EMPTY_BUFFER;
+    private ByteBuffer view = in.nioBuffer();
     private ByteBuf out = Unpooled.EMPTY_BUFFER;
     private Publish packet = Sample.publish(Sample.TOPIC, QoS.AT_MOST_ONCE, 0, layout.properties());
     private PacketDecoder decoder;
@@ -37,6 +39,7 @@ public class PublishCodec {
         packet = Sample.publish(Sample.TOPIC, QoS.of(qos), payloadBytes, layout.properties());
         in = Sample.bytes(layout.version(), packet, 1);
         out = in.alloc().directBuffer(2 * in.readableBytes());
+        view = in.nioBuffer();
         decoder = Sample.decoder(layout.version());
         encoder = new PacketEncoder(layout.version(), Sample.CLOCK);
     }
@@ -49,8 +52,8 @@ public class PublishCodec {
 
     @Benchmark
     public @Nullable Packet decode() throws Exception {
-        in.readerIndex(0);
-        return decoder.decode(in);
+        view.rewind();
+        return decoder.decode(view);
     }
 
     @Benchmark

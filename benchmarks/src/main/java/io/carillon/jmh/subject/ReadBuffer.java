@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.QoS;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
@@ -26,12 +27,14 @@ public class ReadBuffer {
     int qos;
 
     private ByteBuf in = Unpooled.EMPTY_BUFFER;
+    private ByteBuffer view = in.nioBuffer();
     private PacketDecoder decoder;
 
     @Setup
     public void setUp() throws Exception {
         var packet = Sample.publish(Sample.TOPIC, QoS.of(qos), PAYLOAD_BYTES, layout.properties());
         in = Sample.bytes(layout.version(), packet, PACKETS);
+        view = in.nioBuffer();
         decoder = Sample.decoder(layout.version());
     }
 
@@ -43,8 +46,8 @@ public class ReadBuffer {
     @Benchmark
     @OperationsPerInvocation(PACKETS)
     public void decode(Blackhole sink) throws Exception {
-        in.readerIndex(0);
-        for (Packet next = decoder.decode(in); next != null; next = decoder.decode(in)) {
+        view.rewind();
+        for (Packet next = decoder.decode(view); next != null; next = decoder.decode(view)) {
             sink.consume(next);
         }
     }

@@ -1,8 +1,7 @@
 package io.carillon.mqtt.codec;
 
 import io.carillon.mqtt.packet.MqttVersion;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +11,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class BodyReader {
     private static final byte[] EMPTY = {};
+    private static final ByteBuffer CLOSED = ByteBuffer.wrap(EMPTY);
 
     private final DecoderLimits limits;
     private final Side side;
 
-    private ByteBuf in = Unpooled.EMPTY_BUFFER;
-    private @Nullable PacketType type;
+    private ByteBuffer in = CLOSED;
+    private int firstByte;
     private @Nullable MqttVersion version;
     private boolean bridge;
     private int position;
@@ -28,16 +28,19 @@ final class BodyReader {
         this.side = side;
     }
 
-    void open(ByteBuf in, PacketType type, int position, int end) {
-        this.in = in;
-        this.type = type;
+    @SuppressWarnings("ReferenceEquality") // the very buffer of the packet before
+    void open(ByteBuffer in, int firstByte, int position, int end) {
+        if (this.in != in) {
+            this.in = in;
+        }
+        this.firstByte = firstByte;
         this.position = position;
         this.end = end;
     }
 
     /** Lets go of the buffer. */
     void close() {
-        in = Unpooled.EMPTY_BUFFER;
+        in = CLOSED;
     }
 
     DecoderLimits limits() {
@@ -74,7 +77,7 @@ final class BodyReader {
         return version == MqttVersion.V3_1;
     }
 
-    ByteBuf buffer() {
+    ByteBuffer buffer() {
         return in;
     }
 
@@ -96,15 +99,15 @@ final class BodyReader {
     }
 
     int u8() throws MalformedPacket {
-        return in.getByte(advance(1)) & 0xFF;
+        return in.get(advance(1)) & 0xFF;
     }
 
     int u16() throws MalformedPacket {
-        return in.getUnsignedShort(advance(2));
+        return in.getChar(advance(2));
     }
 
     long u32() throws MalformedPacket {
-        return in.getUnsignedInt(advance(4));
+        return Integer.toUnsignedLong(in.getInt(advance(4)));
     }
 
     int variableByteInteger() throws MalformedPacket {
@@ -127,7 +130,7 @@ final class BodyReader {
         int length = u16();
         int from = advance(length);
         checkString(from, length);
-        return in.toString(from, length, StandardCharsets.UTF_8);
+        return new String(copy(from, length), StandardCharsets.UTF_8);
     }
 
     void skipString() throws MalformedPacket {
@@ -155,7 +158,7 @@ final class BodyReader {
 
     byte[] copy(int from, int length) {
         byte[] bytes = new byte[length];
-        in.getBytes(from, bytes);
+        in.get(from, bytes);
         return bytes;
     }
 
@@ -195,6 +198,6 @@ final class BodyReader {
     }
 
     MalformedPacket malformed(Malformation malformation, String detail) {
-        return new MalformedPacket(malformation, type, detail);
+        return new MalformedPacket(malformation, PacketType.of(firstByte), detail);
     }
 }

@@ -2,7 +2,7 @@ package io.carillon.mqtt.codec;
 
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Publish;
-import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -35,8 +35,10 @@ final class MessagePropertyReader {
     /** What a message without properties has. */
     void clear() {
         forwardedBytes = 0;
-        subscriptionIds = Publish.NO_IDENTIFIERS;
-        subscriptionIdCount = 0;
+        if (subscriptionIdCount > 0) {
+            subscriptionIds = Publish.NO_IDENTIFIERS;
+            subscriptionIdCount = 0;
+        }
         topicAlias = -1;
         expirySeconds = -1;
         delaySeconds = 0;
@@ -84,12 +86,18 @@ final class MessagePropertyReader {
         int length = body.u16();
         int from = body.advance(length);
         body.checkString(from, length);
-        boolean wildcard =
-                body.buffer().indexOf(from, from + length, (byte) '+') >= 0
-                        || body.buffer().indexOf(from, from + length, (byte) '#') >= 0;
-        if (length == 0 || wildcard) {
+        if (length == 0 || hasWildcard(body.buffer(), from, length)) {
             throw body.malformed(Malformation.RESPONSE_TOPIC_INVALID);
         }
+    }
+
+    private static boolean hasWildcard(ByteBuffer in, int from, int length) {
+        for (int i = from; i < from + length; i++) {
+            if (in.get(i) == '+' || in.get(i) == '#') {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void subscriptionId() throws MalformedPacket {
@@ -105,14 +113,14 @@ final class MessagePropertyReader {
 
     /** Copies what travels, leaving out the rest; all of it has been checked before. */
     private byte[] forwarded(int from, int length) {
-        ByteBuf in = body.buffer();
+        ByteBuffer in = body.buffer();
         byte[] kept = new byte[forwardedBytes];
         int to = 0;
         int at = from;
         while (at < from + length) {
             int bytes = bytes(in, at);
-            if (PropertyId.isIn(PropertyId.FORWARDED, in.getByte(at))) {
-                in.getBytes(at, kept, to, bytes);
+            if (PropertyId.isIn(PropertyId.FORWARDED, in.get(at))) {
+                in.get(at, kept, to, bytes);
                 to += bytes;
             }
             at += bytes;
@@ -121,23 +129,23 @@ final class MessagePropertyReader {
     }
 
     /** How long the checked property is that starts there, with its identifier. */
-    private static int bytes(ByteBuf in, int at) {
-        return switch (in.getByte(at)) {
+    private static int bytes(ByteBuffer in, int at) {
+        return switch (in.get(at)) {
             case PropertyId.PAYLOAD_FORMAT -> 2;
             case PropertyId.TOPIC_ALIAS -> 3;
             case PropertyId.MESSAGE_EXPIRY, PropertyId.WILL_DELAY -> 5;
             case PropertyId.SUBSCRIPTION_ID -> {
                 int last = at + 1;
-                while (in.getByte(last) < 0) {
+                while (in.get(last) < 0) {
                     last++;
                 }
                 yield last + 1 - at;
             }
             case PropertyId.USER_PROPERTY -> {
-                int value = at + 3 + in.getUnsignedShort(at + 1);
-                yield value + 2 + in.getUnsignedShort(value) - at;
+                int value = at + 3 + in.getChar(at + 1);
+                yield value + 2 + in.getChar(value) - at;
             }
-            default -> 3 + in.getUnsignedShort(at + 1);
+            default -> 3 + in.getChar(at + 1);
         };
     }
 

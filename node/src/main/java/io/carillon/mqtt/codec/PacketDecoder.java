@@ -6,7 +6,9 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
 import io.carillon.mqtt.packet.Pingresp;
 import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.time.InstantSource;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a {@link MalformedPacket} the connection ends: nothing was consumed, and the same bytes
  * would fail again.
+ *
+ * <p>The decoder and its parts live long, and the collector charges a memory fence for each
+ * reference stored in such an object. So a usual PUBLISH or acknowledgement stores none.
  */
 @OnEventLoop
 public final class PacketDecoder {
@@ -48,7 +53,7 @@ public final class PacketDecoder {
     private boolean connected;
 
     // For the packet at hand.
-    private @Nullable PacketType type;
+    private boolean hasHeader;
     private int firstByte;
     private int headerBytes;
     private int neededBytes = HEADER_BYTES_MIN;
@@ -98,48 +103,60 @@ public final class PacketDecoder {
         return body.version();
     }
 
-    /** How many bytes must be there, from the reader index, before decoding can go on. */
+    /** How many bytes must be there, from the position, before decoding can go on. */
     public int neededBytes() {
         return neededBytes;
     }
 
     /**
-     * The packet at the reader index, consumed; or null if it is not whole yet, with nothing
-     * consumed. The next call must find the same bytes at the reader index, and more behind them.
+     * The packet at the position, consumed; or null if it is not whole yet, with nothing consumed.
+     * The next call must find the same bytes at the position, and more behind them.
      *
      * @throws MalformedPacket if the bytes are no packet that the standard allows here, possibly
      *     before all are there
      */
-    public @Nullable Packet decode(ByteBuf in) throws MalformedPacket {
-        if (in.readableBytes() < neededBytes) {
+    public @Nullable Packet decode(ByteBuffer in) throws MalformedPacket {
+        if (!isWhole(in)) {
             return null;
         }
-        PacketType current = type;
-        if (current == null) {
-            current = readHeader(in);
-            if (current == null || in.readableBytes() < neededBytes) {
-                return null;
-            }
-        }
-        int start = in.readerIndex();
-        body.open(in, current, start + headerBytes, start + neededBytes);
-        Packet packet;
-        try {
-            packet = decodeBody(current);
-        } finally {
-            body.close();
-        }
-        checkLength(current);
-        in.skipBytes(neededBytes);
-        type = null;
+        int start = in.position();
+        PacketType type = Objects.requireNonNull(PacketType.of(firstByte));
+        body.open(in, firstByte, start + headerBytes, start + neededBytes);
+        Packet packet = decodeBody(type);
+        checkLength(type);
+        in.position(start + neededBytes);
+        hasHeader = false;
         neededBytes = HEADER_BYTES_MIN;
         return packet;
     }
 
-    /** The type once the fixed header is there and checked; null while bytes of it are missing. */
-    private @Nullable PacketType readHeader(ByteBuf in) throws MalformedPacket {
-        int start = in.readerIndex();
-        int first = in.getUnsignedByte(start);
+    /** The same at the reader index of Netty's buffer, which costs a view for each packet. */
+    public @Nullable Packet decode(ByteBuf in) throws MalformedPacket {
+        ByteBuffer view = in.nioBuffer();
+        try {
+            return decode(view);
+        } finally {
+            in.readerIndex(in.writerIndex() - view.remaining());
+            forgetBuffer();
+        }
+    }
+
+    /** Lets go of the buffer of the last packet, which is kept for the next one until then. */
+    public void forgetBuffer() {
+        body.close();
+    }
+
+    private boolean isWhole(ByteBuffer in) throws MalformedPacket {
+        if (!hasHeader && in.remaining() >= neededBytes) {
+            hasHeader = readHeader(in);
+        }
+        return hasHeader && in.remaining() >= neededBytes;
+    }
+
+    /** True once the fixed header is there and checked; false while bytes of it are missing. */
+    private boolean readHeader(ByteBuffer in) throws MalformedPacket {
+        int start = in.position();
+        int first = in.get(start) & 0xFF;
         int length = 0;
         int lengthBytes = 0;
         int next;
@@ -148,11 +165,11 @@ public final class PacketDecoder {
             if (lengthBytes == 4) {
                 throw new MalformedPacket(Malformation.LENGTH_TOO_LONG, PacketType.of(first), "");
             }
-            if (in.readableBytes() < 2 + lengthBytes) {
+            if (in.remaining() < 2 + lengthBytes) {
                 neededBytes = 2 + lengthBytes;
-                return null;
+                return false;
             }
-            next = in.getUnsignedByte(start + 1 + lengthBytes);
+            next = in.get(start + 1 + lengthBytes) & 0xFF;
             length |= (next & 0x7F) << (7 * lengthBytes);
             lengthBytes++;
         } while (next >= 0x80);
@@ -168,8 +185,7 @@ public final class PacketDecoder {
                     (headerBytes + length) + " bytes, at most " + packetBytesMax);
         }
         neededBytes = headerBytes + length;
-        type = checked;
-        return checked;
+        return true;
     }
 
     private PacketType checkHeader(int first) throws MalformedPacket {

@@ -19,7 +19,9 @@ final class ReasonProperties {
     /** What a packet without properties has. */
     void clear() {
         reasonString = null;
-        users = UserProperties.NONE;
+        if (!users.isEmpty()) {
+            users = UserProperties.NONE;
+        }
     }
 
     void read(long allowed) throws MalformedPacket {

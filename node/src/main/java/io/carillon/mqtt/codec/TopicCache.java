@@ -1,9 +1,9 @@
 package io.carillon.mqtt.codec;
 
 import io.carillon.mqtt.packet.Topic;
-import io.netty.buffer.ByteBuf;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ final class TopicCache {
     private static final int ENTRIES = 32;
     private static final long MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
     private static final VarHandle LONG =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final int[] hashes = new int[ENTRIES];
     private final @Nullable Topic[] topics = new Topic[ENTRIES];
@@ -27,13 +27,13 @@ final class TopicCache {
     private @Nullable Topic last;
 
     /** The topic that was found or put last, if it has these bytes; else null. */
-    @Nullable Topic last(ByteBuf in, int from, int length) {
+    @Nullable Topic last(ByteBuffer in, int from, int length) {
         Topic topic = last;
         return topic != null && same(topic.utf8(), in, from, length) ? topic : null;
     }
 
     /** The topic with these bytes and their {@link #hash}, or null. */
-    @Nullable Topic find(int hash, ByteBuf in, int from, int length) {
+    @Nullable Topic find(int hash, ByteBuffer in, int from, int length) {
         int entry = entry(hash);
         Topic topic = topics[entry];
         if (topic != null && hashes[entry] == hash && same(topic.utf8(), in, from, length)) {
@@ -62,19 +62,19 @@ final class TopicCache {
         return hash & (ENTRIES - 1);
     }
 
-    static int hash(ByteBuf in, int from, int length) {
+    static int hash(ByteBuffer in, int from, int length) {
         long hash = length;
         if (length < Long.BYTES) {
             for (int i = 0; i < length; i++) {
-                hash = mix(hash, in.getByte(from + i));
+                hash = mix(hash, in.get(from + i));
             }
             return (int) hash;
         }
         int lastWord = length - Long.BYTES;
         for (int i = 0; i < lastWord; i += Long.BYTES) {
-            hash = mix(hash, in.getLongLE(from + i));
+            hash = mix(hash, in.getLong(from + i));
         }
-        return (int) mix(mix(hash, in.getLongLE(from + lastWord)), 0);
+        return (int) mix(mix(hash, in.getLong(from + lastWord)), 0);
     }
 
     private static long mix(long hash, long word) {
@@ -83,23 +83,23 @@ final class TopicCache {
     }
 
     /** Word by word, the last one first: topics mostly differ at their end. */
-    private static boolean same(byte[] utf8, ByteBuf in, int from, int length) {
+    private static boolean same(byte[] utf8, ByteBuffer in, int from, int length) {
         if (utf8.length != length) {
             return false;
         }
         if (length < Long.BYTES) {
             for (int i = 0; i < length; i++) {
-                if (utf8[i] != in.getByte(from + i)) {
+                if (utf8[i] != in.get(from + i)) {
                     return false;
                 }
             }
             return true;
         }
         for (int i = length - Long.BYTES; i > 0; i -= Long.BYTES) {
-            if ((long) LONG.get(utf8, i) != in.getLongLE(from + i)) {
+            if ((long) LONG.get(utf8, i) != in.getLong(from + i)) {
                 return false;
             }
         }
-        return (long) LONG.get(utf8, 0) == in.getLongLE(from);
+        return (long) LONG.get(utf8, 0) == in.getLong(from);
     }
 }

@@ -2,7 +2,7 @@ package io.carillon.mqtt.codec;
 
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Topic;
-import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
@@ -74,10 +74,10 @@ final class TopicReader {
         }
     }
 
-    private static int levels(ByteBuf in, int from, int length) {
+    private static int levels(ByteBuffer in, int from, int length) {
         int levels = 1;
         for (int i = from; i < from + length; i++) {
-            if (in.getByte(i) == '/') {
+            if (in.get(i) == '/') {
                 levels++;
             }
         }

@@ -1,6 +1,6 @@
 package io.carillon.mqtt.codec;
 
-import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
 
 /**
  * Checks that bytes are well-formed UTF-8: no overlong form, no surrogate [MQTT-1.5.4-1]
@@ -15,20 +15,20 @@ final class Utf8 {
     private Utf8() {}
 
     /** True if the bytes are well-formed and hold no U+0000 [MQTT-1.5.4-2] [MQTT3-1.5.3-2]. */
-    static boolean isString(ByteBuf in, int index, int length) {
+    static boolean isString(ByteBuffer in, int index, int length) {
         return check(in, index, length, false);
     }
 
     /** True if the bytes are well-formed; a payload may hold U+0000. */
-    static boolean isText(ByteBuf in, int index, int length) {
+    static boolean isText(ByteBuffer in, int index, int length) {
         return check(in, index, length, true);
     }
 
-    private static boolean check(ByteBuf in, int index, int length, boolean zeroAllowed) {
+    private static boolean check(ByteBuffer in, int index, int length, boolean zeroAllowed) {
         int end = index + length;
         int i = skipAscii(in, index, end);
         while (i < end) {
-            int first = in.getByte(i);
+            int first = in.get(i);
             if (first > 0 || (first == 0 && zeroAllowed)) {
                 i++;
                 continue;
@@ -43,10 +43,10 @@ final class Utf8 {
     }
 
     /** Jumps over ASCII without U+0000, eight bytes at a time. */
-    private static int skipAscii(ByteBuf in, int index, int end) {
+    private static int skipAscii(ByteBuffer in, int index, int end) {
         int i = index;
         while (end - i >= Long.BYTES) {
-            long word = in.getLongLE(i);
+            long word = in.getLong(i);
             if (((word | (word - LOW_BITS)) & HIGH_BITS) != 0) {
                 break;
             }
@@ -56,13 +56,13 @@ final class Utf8 {
     }
 
     /** The length of the character of two to four bytes that starts there, or 0 if none does. */
-    private static int bytesOfCharacter(ByteBuf in, int index, int end) {
-        int first = in.getByte(index) & 0xFF;
+    private static int bytesOfCharacter(ByteBuffer in, int index, int end) {
+        int first = in.get(index) & 0xFF;
         int bytes = first < 0xC2 ? 0 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : first < 0xF5 ? 4 : 0;
         if (bytes == 0 || end - index < bytes) {
             return 0;
         }
-        int second = in.getByte(index + 1) & 0xFF;
+        int second = in.get(index + 1) & 0xFF;
         // The second byte's range excludes overlong forms, surrogates and what is above U+10FFFF.
         int least = first == 0xE0 ? 0xA0 : first == 0xF0 ? 0x90 : 0x80;
         int most = first == 0xED ? 0x9F : first == 0xF4 ? 0x8F : 0xBF;
@@ -70,7 +70,7 @@ final class Utf8 {
             return 0;
         }
         for (int i = index + 2; i < index + bytes; i++) {
-            if ((in.getByte(i) & 0xC0) != 0x80) {
+            if ((in.get(i) & 0xC0) != 0x80) {
                 return 0;
             }
         }

@@ -8,6 +8,7 @@ import io.carillon.net.loop.LoopMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,9 @@ final class Input {
     private final PacketDecoder decoder;
     private @Nullable ByteBuf unread;
 
+    /** The same bytes while packets are decoded: reading a view costs a fraction. */
+    private @Nullable ByteBuffer view;
+
     /** What of it the loop's memory has been told. */
     private int told;
 
@@ -28,6 +32,7 @@ final class Input {
 
     /** Adds bytes, which become the input's own. */
     void add(ByteBuf bytes, ByteBufAllocator allocator) {
+        closeView();
         unread =
                 unread == null
                         ? bytes
@@ -36,7 +41,19 @@ final class Input {
 
     /** The next packet, or null if it is not whole yet. */
     @Nullable Packet next() throws MalformedPacket {
-        return unread == null ? null : decoder.decode(unread);
+        if (view == null && unread != null) {
+            view = unread.nioBuffer();
+        }
+        return view == null ? null : decoder.decode(view);
+    }
+
+    /** Comes before any use of the buffer, which may move or free the memory of its view. */
+    private void closeView() {
+        if (view != null && unread != null) {
+            unread.readerIndex(unread.writerIndex() - view.remaining());
+            view = null;
+            decoder.forgetBuffer();
+        }
     }
 
     boolean isEmpty() {
@@ -49,6 +66,7 @@ final class Input {
      * @param held whether it waits for us instead
      */
     int tell(LoopMemory memory, boolean held) {
+        closeView();
         int bytes = unread == null || held ? 0 : unread.readableBytes();
         if (bytes != told) {
             memory.unfinished(bytes - told);
@@ -59,6 +77,7 @@ final class Input {
 
     /** Lets go what was decoded. */
     void trim() {
+        closeView();
         if (unread != null && !unread.isReadable()) {
             clear();
         } else if (unread != null) {
@@ -68,6 +87,7 @@ final class Input {
 
     /** Lets go everything. */
     void clear() {
+        closeView();
         if (unread != null) {
             unread.release();
             unread = null;

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
@@ -27,7 +25,7 @@ class Utf8Test {
         for (int character = 1; character <= Character.MAX_CODE_POINT; character++) {
             boolean surrogate = character >= 0xD800 && character <= 0xDFFF;
             byte[] bytes = encode(character);
-            ByteBuf in = Unpooled.wrappedBuffer(bytes);
+            ByteBuffer in = ByteBuffer.wrap(bytes);
             assertEquals(!surrogate, Utf8.isString(in, 0, bytes.length));
         }
     }
@@ -38,7 +36,7 @@ class Utf8Test {
         for (int at = 0; at < 20; at++) {
             byte[] bytes = "twenty characters...".getBytes(StandardCharsets.US_ASCII);
             bytes[at] = 0;
-            ByteBuf in = Unpooled.wrappedBuffer(bytes);
+            ByteBuffer in = ByteBuffer.wrap(bytes);
             assertFalse(Utf8.isString(in, 0, 20));
             assertTrue(Utf8.isText(in, 0, 20));
         }
@@ -46,7 +44,7 @@ class Utf8Test {
 
     @Test
     void onlyTheGivenRangeCounts() {
-        ByteBuf in = Unpooled.wrappedBuffer(HexFormat.of().parseHex("ff61c3bcff"));
+        ByteBuffer in = ByteBuffer.wrap(HexFormat.of().parseHex("ff61c3bcff"));
         assertTrue(Utf8.isString(in, 1, 3));
         assertTrue(Utf8.isString(in, 1, 0));
         assertFalse(Utf8.isString(in, 1, 2));
@@ -62,7 +60,7 @@ class Utf8Test {
                 int edge = random.nextInt(EDGES.length);
                 bytes[at] = (byte) (random.nextInt(3) == 0 ? 'a' : EDGES[edge]);
             }
-            ByteBuf in = Unpooled.wrappedBuffer(bytes);
+            ByteBuffer in = ByteBuffer.wrap(bytes);
             assertEquals(
                     isUtf8(bytes),
                     Utf8.isText(in, 0, bytes.length),
