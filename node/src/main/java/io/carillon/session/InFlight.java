@@ -1,5 +1,6 @@
 package io.carillon.session;
 
+import io.carillon.mqtt.packet.QoS;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -15,21 +16,20 @@ final class InFlight {
     private int packetId;
     private int bytes;
     private long turn;
-    private Awaits awaits = Awaits.PUBACK;
+    private boolean exactlyOnce;
     private @Nullable Delivery delivery;
 
     /** Takes the place; {@code turn} grows with each message, so that the order is not lost. */
-    void take(int packetId, long turn, Awaits awaits, Delivery delivery) {
+    void take(int packetId, long turn, Delivery delivery) {
         this.packetId = packetId;
         this.bytes = delivery.message().bytes();
         this.turn = turn;
-        this.awaits = awaits;
+        this.exactlyOnce = delivery.qos() == QoS.EXACTLY_ONCE;
         this.delivery = delivery;
     }
 
     /** The client has the message: what is left is the end of the exchange. */
     void release() {
-        awaits = Awaits.PUBCOMP;
         delivery = null;
     }
 
@@ -55,7 +55,10 @@ final class InFlight {
     }
 
     Awaits awaits() {
-        return awaits;
+        if (!exactlyOnce) {
+            return Awaits.PUBACK;
+        }
+        return delivery == null ? Awaits.PUBCOMP : Awaits.PUBREC;
     }
 
     /** What was sent; not after {@link #release}. */

@@ -1,6 +1,5 @@
 package io.carillon.session;
 
-import io.carillon.mqtt.packet.QoS;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -61,11 +60,7 @@ final class SendWindow {
             lastPacketId = lastPacketId % PACKET_ID_MAX + 1;
             place = places[lastPacketId & places.length - 1];
         } while (!place.isFree());
-        InFlight.Awaits awaits =
-                delivery.qos() == QoS.EXACTLY_ONCE
-                        ? InFlight.Awaits.PUBREC
-                        : InFlight.Awaits.PUBACK;
-        place.take(lastPacketId, turns++, awaits, delivery);
+        place.take(lastPacketId, turns++, delivery);
         size++;
         bytes += place.bytes();
         return lastPacketId;
@@ -90,6 +85,9 @@ final class SendWindow {
 
     /** Those that are not done, in the order in which they were sent. */
     List<InFlight> inOrder() {
+        if (size == 0) {
+            return List.of();
+        }
         return Arrays.stream(places)
                 .filter(place -> !place.isFree())
                 .sorted(Comparator.comparingLong(InFlight::turn))

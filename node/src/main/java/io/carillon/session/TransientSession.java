@@ -1,5 +1,6 @@
 package io.carillon.session;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
@@ -121,16 +122,30 @@ public final class TransientSession {
                 drops.dropped(delivery, DropListener.Cause.EXPIRED);
                 continue;
             }
-            return new Publish(
-                    delivery.message(),
-                    delivery.qos(),
-                    delivery.retain(),
-                    false,
-                    window.open(delivery),
-                    delivery.subscriptionIdentifiers(),
-                    0);
+            return open(delivery);
         }
         return null;
+    }
+
+    /** What {@link #add} and {@link #next} would give if the message need not wait; else null. */
+    public @Nullable Publish openAtOnce(Delivery delivery, long nowMillis) {
+        Message message = delivery.message();
+        if (outbox.size() > 0 || outbox.isFullFor(message.bytes()) || message.expired(nowMillis)) {
+            return null;
+        }
+        window.adapt(nowMillis);
+        return window.hasRoom() ? open(delivery) : null;
+    }
+
+    private Publish open(Delivery delivery) {
+        return new Publish(
+                delivery.message(),
+                delivery.qos(),
+                delivery.retain(),
+                false,
+                window.open(delivery),
+                delivery.subscriptionIdentifiers(),
+                0);
     }
 
     /** Ends the exchange of a message that can't be sent, as if it was done [MQTT-3.1.2-25]. */

@@ -89,6 +89,25 @@ final class TransientSessionTest {
         assertEquals(2, session.inFlight());
     }
 
+    @Test
+    void aMessageOpenedAtOnceOvertakesNoneThatWaits() {
+        TransientSession session = session(1);
+        assertEquals(1, session.openAtOnce(delivery("a", QoS.AT_LEAST_ONCE), NOW).packetId());
+        assertNull(session.openAtOnce(delivery("b", QoS.AT_LEAST_ONCE), NOW));
+        session.add(delivery("b", QoS.AT_LEAST_ONCE));
+        session.puback(new Puback(1));
+        assertNull(session.openAtOnce(delivery("c", QoS.AT_LEAST_ONCE), NOW));
+        assertEquals("2 b", next(session));
+    }
+
+    @Test
+    void whatTheQueueWouldDropIsNotOpenedAtOnce() {
+        TransientSession session = session(1);
+        assertNull(session.openAtOnce(delivery("old", QoS.AT_LEAST_ONCE, NOW, null), NOW));
+        assertNull(session.openAtOnce(delivery("x".repeat(1_000), QoS.AT_LEAST_ONCE), NOW));
+        assertEquals(0, session.inFlight());
+    }
+
     /** The broker's own limit holds for a client that takes more. */
     @Test
     void sendsNoMoreAtOnceThanTheBrokerWants() {

@@ -1,8 +1,10 @@
 package io.carillon.loop;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,8 @@ public final class ThreadLoop implements Loop, AutoCloseable {
     /** Ten years; a longer delay counts as that, so that sums can't overflow. */
     private static final long DELAY_MILLIS_MAX = TimeUnit.DAYS.toMillis(3_650);
 
+    private static final ThreadLocal<ThreadLoop> CURRENT = new ThreadLocal<>();
+
     private final long startNanos = System.nanoTime();
     private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicInteger pending = new AtomicInteger();
@@ -43,6 +47,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
     private volatile boolean stopped;
     private long closeDeadlineNanos;
 
+    private final Queue<Runnable> afterTask = new ArrayDeque<>();
     private List<Runnable> turnEnd = new ArrayList<>();
     private List<Runnable> turnEndSpare = new ArrayList<>();
 
@@ -56,6 +61,19 @@ public final class ThreadLoop implements Loop, AutoCloseable {
         ThreadLoop loop = new ThreadLoop(name);
         loop.thread.start();
         return loop;
+    }
+
+    /**
+     * Runs the action right after the task that calls this on such a loop, and at once on any other
+     * thread. For waking another thread once for all that a task has for it.
+     */
+    public static void afterTask(Runnable action) {
+        ThreadLoop loop = CURRENT.get();
+        if (loop == null) {
+            action.run();
+        } else {
+            loop.afterTask.add(action);
+        }
     }
 
     /**
@@ -149,6 +167,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
     }
 
     private void run() {
+        CURRENT.set(this);
         while (!closing) {
             turn();
             sleepWhileIdle();
@@ -166,12 +185,18 @@ public final class ThreadLoop implements Loop, AutoCloseable {
         Runnable task;
         while (ran < TURN_TASKS_MAX && (task = tasks.poll()) != null) {
             ran++;
-            guard.run(task);
+            run(task);
         }
         if (ran > 0) {
             pending.addAndGet(-ran);
         }
         endTurn();
+    }
+
+    private void run(Runnable task) {
+        for (Runnable next = task; next != null; next = afterTask.poll()) {
+            guard.run(next);
+        }
     }
 
     private void fireTimers() {
@@ -181,7 +206,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
         long now = nanosSinceStart();
         @Nullable Runnable due;
         while ((due = timers.pollDue(now)) != null) {
-            guard.run(due);
+            run(due);
         }
     }
 
@@ -194,7 +219,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
         turnEnd = turnEndSpare;
         turnEndSpare = hooks;
         for (Runnable hook : hooks) {
-            guard.run(hook);
+            run(hook);
         }
         hooks.clear();
     }

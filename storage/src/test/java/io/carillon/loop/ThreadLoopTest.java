@@ -71,6 +71,25 @@ class ThreadLoopTest {
     }
 
     @Test
+    void whatIsDueAfterATaskComesBeforeTheNextOneAlsoIfItThrows() throws Exception {
+        loop.execute(
+                () -> {
+                    ThreadLoop.afterTask(() -> seen.add("after"));
+                    seen.add("task");
+                    throw new IllegalStateException("as the test wants it");
+                });
+        loop.execute(() -> seen.add("next"));
+        rest();
+        assertEquals(List.of("task", "after", "next"), seen);
+    }
+
+    @Test
+    void whatIsDueAfterATaskRunsAtOnceOnAnotherThread() {
+        ThreadLoop.afterTask(() -> seen.add("now"));
+        assertEquals(List.of("now"), seen);
+    }
+
+    @Test
     void timersFireInTheOrderOfTheirDeadlines() throws Exception {
         CountDownLatch last = new CountDownLatch(1);
         loop.execute(

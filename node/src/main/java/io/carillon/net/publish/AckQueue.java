@@ -1,6 +1,7 @@
 package io.carillon.net.publish;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.loop.ThreadLoop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.loop.EventLoopDelivery;
@@ -42,15 +43,28 @@ final class AckQueue {
         this.timeoutMillis = timeoutMillis;
     }
 
-    /** The acknowledgement of a PUBLISH that is about to be routed. */
-    PendingAck open(int packetId, QoS qos) {
-        PendingAck ack = new PendingAck(this, packetId, qos);
+    /** Acknowledges a PUBLISH whose outcome is known, as soon as those before it are. */
+    void answer(int packetId, QoS qos, ReasonCode outcome) {
+        if (pending.isEmpty()) {
+            sink.acknowledge(packetId, qos, outcome);
+        } else {
+            PendingAck ack = new PendingAck(this, packetId, qos);
+            pending.add(ack);
+            ack.done(outcome);
+        }
+    }
+
+    /** Acknowledges a PUBLISH once it has its outcome, which may have come while it was routed. */
+    void await(PendingAck ack) {
         pending.add(ack);
-        return ack;
+        watch();
+        if (ack.outcome() != null) {
+            drain();
+        }
     }
 
     /** Looks after what is open until nothing is: one timer per connection, and only then. */
-    void watch() {
+    private void watch() {
         if (check == null) {
             watched = pending.peek();
             check = deliveryLoop.loop().schedule(this::check, timeoutMillis, TimeUnit.MILLISECONDS);
@@ -88,12 +102,14 @@ final class AckQueue {
         if (deliveryLoop.loop().inEventLoop()) {
             drain();
         } else if (woken.compareAndSet(false, true)) {
-            deliveryLoop.post(
-                    () -> {
-                        woken.set(false);
-                        drain();
-                    });
+            // One commit has many outcomes: a loop woken by the first would write a few at a time.
+            ThreadLoop.afterTask(() -> deliveryLoop.post(this::wake));
         }
+    }
+
+    private void wake() {
+        woken.set(false);
+        drain();
     }
 
     /** Forgets all: the connection is closed. */

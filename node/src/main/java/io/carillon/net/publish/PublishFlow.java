@@ -90,7 +90,8 @@ public final class PublishFlow implements AckQueue.Sink {
         }
         // [MQTT-3.3.4-1] [MQTT3-3.3.4-1]
         switch (packet.qos()) {
-            case AT_MOST_ONCE -> broker.router().publish(publication(packet), match(route), null);
+            case AT_MOST_ONCE ->
+                    broker.router().publish(publication(packet), match(packet, route), null);
             case AT_LEAST_ONCE -> {
                 quota.take();
                 route(packet, route);
@@ -133,7 +134,7 @@ public final class PublishFlow implements AckQueue.Sink {
     /** A repeat is answered in its turn, and not published again [MQTT-4.3.3-10]. */
     private void repeated(int packetId) {
         if (!acks.isPending(packetId, QoS.EXACTLY_ONCE)) {
-            acks.open(packetId, QoS.EXACTLY_ONCE).done(ReasonCode.SUCCESS);
+            acks.answer(packetId, QoS.EXACTLY_ONCE, ReasonCode.SUCCESS);
         }
     }
 
@@ -141,12 +142,13 @@ public final class PublishFlow implements AckQueue.Sink {
         if (isBridge == null) {
             isBridge = client.isV5() && BridgeProperty.isIn(packet.message().properties());
         }
-        PendingAck ack = acks.open(packet.packetId(), packet.qos());
-        ReasonCode outcome = broker.router().publish(publication(packet), match(route), ack);
+        PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
+        ReasonCode outcome =
+                broker.router().publish(publication(packet), match(packet, route), ack);
         if (outcome != null) {
-            ack.done(outcome);
+            acks.answer(packet.packetId(), packet.qos(), outcome);
         } else {
-            acks.watch();
+            acks.await(ack);
         }
     }
 
@@ -161,8 +163,9 @@ public final class PublishFlow implements AckQueue.Sink {
                 packet.retain() || namesUser ? client.principal() : null);
     }
 
-    private Match match(PublishRoute route) {
-        return route.match(broker.topics());
+    /** The router matches a retained message itself, later. */
+    private Match match(Publish packet, PublishRoute route) {
+        return packet.retain() ? Match.NONE : route.match(broker.topics());
     }
 
     private void refuse(Publish packet) {
@@ -196,8 +199,10 @@ public final class PublishFlow implements AckQueue.Sink {
             return;
         }
         quota.take();
-        acks.open(packet.packetId(), packet.qos())
-                .done(client.isV5() ? ReasonCode.NOT_AUTHORIZED : ReasonCode.SUCCESS);
+        acks.answer(
+                packet.packetId(),
+                packet.qos(),
+                client.isV5() ? ReasonCode.NOT_AUTHORIZED : ReasonCode.SUCCESS);
     }
 
     /** The message is stored and handed over wherever it must be, or will not be. */

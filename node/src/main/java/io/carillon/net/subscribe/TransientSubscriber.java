@@ -148,7 +148,14 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                 dropped(message, qos, DropListener.Cause.QUEUE_FULL);
                 return DropListener.Cause.QUEUE_FULL;
             }
-            session.add(new Delivery(message, qos, retain, identifiers, share));
+            Delivery delivery = new Delivery(message, qos, retain, identifiers, share);
+            Publish packet =
+                    connection.out().congested() ? null : session.openAtOnce(delivery, nowMillis());
+            if (packet == null) {
+                session.add(delivery);
+            } else {
+                write(packet);
+            }
             sendWaiting();
             return null;
         }
@@ -192,15 +199,19 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
             if (next == null) {
                 break;
             }
-            if (!mayGet(next.message().topic())) {
-                session.unsendable(next.packetId(), DropListener.Cause.NOT_ALLOWED);
-            } else if (connection.write(next)) {
-                connection.publishSent();
-            } else {
-                session.unsendable(next.packetId(), DropListener.Cause.TOO_LARGE);
-            }
+            write(next);
         }
         account();
+    }
+
+    private void write(Publish packet) {
+        if (!mayGet(packet.message().topic())) {
+            session.unsendable(packet.packetId(), DropListener.Cause.NOT_ALLOWED);
+        } else if (connection.write(packet)) {
+            connection.publishSent();
+        } else {
+            session.unsendable(packet.packetId(), DropListener.Cause.TOO_LARGE);
+        }
     }
 
     private long nowMillis() {

@@ -1,0 +1,52 @@
+package io.carillon.net.publish;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.loop.LoopMemory;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class AckQueueTest implements AckQueue.Sink {
+    private final List<String> seen = new ArrayList<>();
+    private final AckQueue acks =
+            new AckQueue(
+                    new EventLoopDelivery(
+                            0, new EmbeddedChannel().eventLoop(), 1, new LoopMemory(1, 1, 1)),
+                    this,
+                    60_000);
+
+    @Override
+    public void acknowledge(int packetId, QoS qos, ReasonCode outcome) {
+        seen.add(packetId + " " + outcome.name());
+    }
+
+    @Override
+    public void overdue() {
+        seen.add("overdue");
+    }
+
+    @Test
+    void aKnownOutcomeWaitsOnlyBehindOneThatIsOpen() {
+        acks.answer(1, QoS.AT_LEAST_ONCE, ReasonCode.SUCCESS);
+        PendingAck stored = new PendingAck(acks, 2, QoS.AT_LEAST_ONCE);
+        acks.await(stored);
+        acks.answer(3, QoS.AT_LEAST_ONCE, ReasonCode.NOT_AUTHORIZED);
+        assertEquals(List.of("1 SUCCESS"), seen);
+        stored.done(ReasonCode.SUCCESS);
+        assertEquals(List.of("1 SUCCESS", "2 SUCCESS", "3 NOT_AUTHORIZED"), seen);
+    }
+
+    @Test
+    void anOutcomeThatCameWhileTheMessageWasRoutedIsNotLost() {
+        PendingAck early = new PendingAck(acks, 1, QoS.AT_LEAST_ONCE);
+        early.done(ReasonCode.QUOTA_EXCEEDED);
+        acks.await(early);
+        assertEquals(List.of("1 QUOTA_EXCEEDED"), seen);
+        assertEquals(0, acks.size());
+    }
+}
