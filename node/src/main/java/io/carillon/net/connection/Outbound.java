@@ -50,6 +50,10 @@ public final class Outbound implements TurnWriter {
     private @Nullable ByteBuf buffer;
     private int bufferBytes = BUFFER_BYTES_MIN;
     private boolean flushing;
+
+    /** The channel was seen to take more, and has been given nothing since. */
+    private boolean hasRoom;
+
     private boolean closed;
     private long bytesOut;
 
@@ -180,9 +184,15 @@ public final class Outbound implements TurnWriter {
 
     /** True if a message that may be lost should be: because of this client, or of all of them. */
     public boolean takesNoMore() {
-        return congested()
-                || deliveryLoop.memory().tight()
-                        && bytesMax - channel().bytesBeforeUnwritable() > BUFFER_BYTES_MAX;
+        if (hasRoom) {
+            return false;
+        }
+        boolean full =
+                congested()
+                        || deliveryLoop.memory().tight()
+                                && bytesMax - channel().bytesBeforeUnwritable() > BUFFER_BYTES_MAX;
+        hasRoom = !full && buffer != null;
+        return full;
     }
 
     @Override
@@ -195,6 +205,7 @@ public final class Outbound implements TurnWriter {
         closed = true;
         ByteBuf last = buffer;
         buffer = null;
+        hasRoom = false;
         if (last == null || !last.isReadable() || congested()) {
             if (last != null) {
                 last.release();
@@ -234,6 +245,7 @@ public final class Outbound implements TurnWriter {
     private void writeBuffer() {
         ByteBuf full = buffer;
         buffer = null;
+        hasRoom = false;
         if (full == null) {
             return;
         }

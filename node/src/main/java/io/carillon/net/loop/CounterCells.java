@@ -1,6 +1,7 @@
 package io.carillon.net.loop;
 
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 
 /**
  * Numbers that one event loop adds to, without contention, and any thread reads. In memory they lie
@@ -11,20 +12,21 @@ final class CounterCells {
     /** Two cache lines of longs: processors fetch them in pairs. */
     private static final int APART = 16;
 
-    private final AtomicLongArray cells;
+    private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(long[].class);
+
+    private final long[] cells;
 
     CounterCells(int count) {
-        cells = new AtomicLongArray(APART + count + APART);
+        cells = new long[APART + count + APART];
     }
 
-    /** Adds, and returns the sum. On the loop. */
+    /** Adds, and returns the sum. On the loop; others see it by the end of its turn. */
     long add(int cell, long n) {
-        long sum = cells.getPlain(APART + cell) + n;
-        cells.setOpaque(APART + cell, sum);
-        return sum;
+        cells[APART + cell] += n;
+        return cells[APART + cell];
     }
 
     long get(int cell) {
-        return cells.getOpaque(APART + cell);
+        return (long) CELL.getOpaque(cells, APART + cell);
     }
 }

@@ -1,5 +1,7 @@
 package io.carillon.net.loop;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +38,13 @@ final class Inbox<T> {
 
     /** Takes out all items, in order. On the loop. */
     void drain(Consumer<T> action) {
-        Entry<T> entry = reversed(top.getAndSet(null));
-        while (entry != null) {
-            action.accept(entry.item);
-            entry = entry.next;
+        // Entries are only read: writing to one would take it from the cache of its maker first.
+        List<T> newestFirst = new ArrayList<>();
+        for (Entry<T> entry = top.getAndSet(null); entry != null; entry = entry.next) {
+            newestFirst.add(entry.item);
+        }
+        for (int i = newestFirst.size() - 1; i >= 0; i--) {
+            action.accept(newestFirst.get(i));
         }
     }
 
@@ -51,17 +56,5 @@ final class Inbox<T> {
     long bytes() {
         Entry<T> entry = top.get();
         return entry == null ? 0 : entry.bytes;
-    }
-
-    private static <T> @Nullable Entry<T> reversed(@Nullable Entry<T> top) {
-        Entry<T> reversed = null;
-        Entry<T> entry = top;
-        while (entry != null) {
-            Entry<T> below = entry.next;
-            entry.next = reversed;
-            reversed = entry;
-            entry = below;
-        }
-        return reversed;
     }
 }
