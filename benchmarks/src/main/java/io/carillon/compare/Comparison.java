@@ -105,8 +105,8 @@ final class Comparison {
             throws CompareException, InterruptedException {
         Path json = raw.resolve(load.name() + "-" + target.name() + "-" + round + ".json");
         pool.awaitIdle(target.name());
-        if (round == 1 && !load.timed()) {
-            generator.warmUp(load, target, json);
+        if (!load.timed()) {
+            generator.warmUp(load, target, json, round == 1);
         }
         long othersBefore = pool.othersMicros(target.name());
         long began = System.nanoTime();

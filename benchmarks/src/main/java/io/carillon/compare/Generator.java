@@ -54,8 +54,12 @@ record Generator(Path program, Path folder, int seconds, int warmup, int steady)
         }
     }
 
-    /** Repeats a load that is counted for as long as the broker gets faster by it. */
-    void warmUp(LoadCase load, Target target, Path json)
+    /**
+     * Runs a load that is counted, so that a heap that has shrunk at rest grows again.
+     *
+     * @param isNew true if the broker has not had it: then for as long as it gets faster by it
+     */
+    void warmUp(LoadCase load, Target target, Path json, boolean isNew)
             throws CompareException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(steady);
         Figure figure = load.figures().getFirst();
@@ -63,7 +67,7 @@ record Generator(Path program, Path folder, int seconds, int warmup, int steady)
         while (target.hasCompiler() && System.nanoTime() < end) {
             RunReport report = run(load, target, json);
             double rate = report.number(figure.rateKey()).orElse(0);
-            if (rate <= best * (1 + GAIN_MIN)) {
+            if (!isNew || rate <= best * (1 + GAIN_MIN)) {
                 return;
             }
             best = rate;
