@@ -90,8 +90,7 @@ public final class PublishFlow implements AckQueue.Sink {
         }
         // [MQTT-3.3.4-1] [MQTT3-3.3.4-1]
         switch (packet.qos()) {
-            case AT_MOST_ONCE ->
-                    broker.router().publish(publication(packet), match(packet, route), null);
+            case AT_MOST_ONCE -> broker.router().publish(publication(packet), match(route), null);
             case AT_LEAST_ONCE -> {
                 quota.take();
                 route(packet, route);
@@ -143,8 +142,7 @@ public final class PublishFlow implements AckQueue.Sink {
             isBridge = client.isV5() && BridgeProperty.isIn(packet.message().properties());
         }
         PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
-        ReasonCode outcome =
-                broker.router().publish(publication(packet), match(packet, route), ack);
+        ReasonCode outcome = broker.router().publish(publication(packet), match(route), ack);
         if (outcome != null) {
             acks.answer(packet.packetId(), packet.qos(), outcome);
         } else {
@@ -163,9 +161,8 @@ public final class PublishFlow implements AckQueue.Sink {
                 packet.retain() || namesUser ? client.principal() : null);
     }
 
-    /** The router matches a retained message itself, later. */
-    private Match match(Publish packet, PublishRoute route) {
-        return packet.retain() ? Match.NONE : route.match(broker.topics());
+    private Match match(PublishRoute route) {
+        return route.match(broker.topics());
     }
 
     private void refuse(Publish packet) {
