@@ -2,11 +2,11 @@
 <hivemq>
   <listeners>
     <tcp-listener>
-      <port>38835</port>
+      <port>38721</port>
       <bind-address>127.0.0.1</bind-address>
     </tcp-listener>
     <tls-tcp-listener>
-      <port>41983</port>
+      <port>33895</port>
       <bind-address>127.0.0.1</bind-address>
       <tls>
         <keystore>

@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:46691
+    bind: 127.0.0.1:45307
   tls:
     type: mqtts
-    bind: 127.0.0.1:43781
+    bind: 127.0.0.1:33687
     tls:
       certificate: server.pem
       privateKey: server.key
