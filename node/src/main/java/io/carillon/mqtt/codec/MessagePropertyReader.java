@@ -35,7 +35,7 @@ final class MessagePropertyReader {
     /** What a message without properties has. */
     void clear() {
         forwardedBytes = 0;
-        if (subscriptionIdCount > 0) {
+        if (subscriptionIdCount > 0) { // storing a reference costs a fence, see PacketDecoder
             subscriptionIds = Publish.NO_IDENTIFIERS;
             subscriptionIdCount = 0;
         }

@@ -19,7 +19,7 @@ final class ReasonProperties {
     /** What a packet without properties has. */
     void clear() {
         reasonString = null;
-        if (!users.isEmpty()) {
+        if (!users.isEmpty()) { // storing a reference costs a fence, see PacketDecoder
             users = UserProperties.NONE;
         }
     }

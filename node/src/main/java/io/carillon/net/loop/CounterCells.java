@@ -20,7 +20,7 @@ final class CounterCells {
         cells = new long[APART + count + APART];
     }
 
-    /** Adds, and returns the sum. On the loop; others see it by the end of its turn. */
+    /** Adds, and returns the sum. On the loop; a plain store, which others may see late. */
     long add(int cell, long n) {
         cells[APART + cell] += n;
         return cells[APART + cell];
