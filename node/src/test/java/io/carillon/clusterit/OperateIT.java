@@ -108,10 +108,12 @@ final class OperateIT {
         traffic.check();
     }
 
+    /** Nodes move leaderships too while they lead unequally many, the lowest shards first. */
     @Test
     void aLeadershipIsMoved() {
+        THREE.cluster().awaitCalm();
         carillonctl(THREE.node(1)).expect("(\\d+) of \\1 replicas in sync", "cluster", "sync");
-        Shard shard = shards().getFirst();
+        Shard shard = shards().getLast();
         assertEquals(3, shard.getReplicasCount());
         String to =
                 shard.getReplicasList().stream()
@@ -127,7 +129,7 @@ final class OperateIT {
                         "move",
                         String.valueOf(shard.getNumber()),
                         to);
-        await("it is known").until(() -> shards().getFirst().getLeader().equals(to));
+        await("it is known").until(() -> shards().getLast().getLeader().equals(to));
         refused(
                 Status.Code.FAILED_PRECONDITION,
                 () -> calls.cluster().moveLeader(move(shard, "x")));
