@@ -106,6 +106,12 @@ final class ConnectionHandlerFuzzTest {
                 piece.release();
             }
         }
+        if (broker.router.held) {
+            // What a client sent before it went waits for the store, but only so long. Closing an
+            // embedded channel would cancel that timer, which a real event loop keeps.
+            channel.pipeline().fireChannelInactive();
+            broker.pass(TestLimits.PUBLISH_TIMEOUT_MILLIS);
+        }
         var _ = channel.close();
         broker.settle();
         assertEquals(0, broker.count(NetCount.FAILURES));

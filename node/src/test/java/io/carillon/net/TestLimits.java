@@ -7,6 +7,8 @@ import io.carillon.session.QueueLimits;
 
 /** The limits of a test, one by one. */
 final class TestLimits {
+    static final long PUBLISH_TIMEOUT_MILLIS = 30_000;
+
     QoS maximumQos = QoS.EXACTLY_ONCE;
     boolean retainAvailable = true;
     boolean wildcards = true;
@@ -42,7 +44,7 @@ final class TestLimits {
                 queue,
                 outboundBytesMax,
                 10_000,
-                30_000,
+                PUBLISH_TIMEOUT_MILLIS,
                 30_000,
                 publishRate,
                 responseInformation);
