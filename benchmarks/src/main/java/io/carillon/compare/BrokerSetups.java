@@ -69,8 +69,10 @@ final class BrokerSetups {
                 add(brokers, setup.getKey(), setup.getValue());
             }
         }
+        // Other builds differ from Carillon by little, so they are measured right beside it.
+        int next = names.contains(Results.CARILLON) ? 1 : 0;
         for (Map.Entry<String, String> build : options.builds.entrySet()) {
-            brokers.add(build(build.getKey(), List.of(build.getValue().split(","))));
+            brokers.add(next++, build(build.getKey(), List.of(build.getValue().split(","))));
         }
         return brokers;
     }

@@ -57,14 +57,19 @@ final class Comparison {
     private void interleave(List<LoadCase> loads, int rounds) throws InterruptedException {
         for (int round = 1; round <= rounds; round++) {
             for (LoadCase load : loads) {
-                for (Broker broker : pool.brokers()) {
+                for (Broker broker : inTurn(pool.brokers(), round)) {
                     measureManaged(load, broker, round);
                 }
-                for (ExternalBroker broker : given) {
+                for (ExternalBroker broker : inTurn(given, round)) {
                     add(load, measureExternal(load, broker, round));
                 }
             }
         }
+    }
+
+    /** Every other round goes backwards: none is always first, and neighbours stay neighbours. */
+    static <T> List<T> inTurn(List<T> brokers, int round) {
+        return round % 2 == 1 ? brokers : brokers.reversed();
     }
 
     private void measureManaged(LoadCase load, Broker broker, int round)

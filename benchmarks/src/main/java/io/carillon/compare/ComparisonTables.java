@@ -112,9 +112,9 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
                 broker,
                 Numbers.brief(rate),
                 percent(results.spread(name, broker, figure.rateKey()) / 2),
-                ratio(rate, results.median(name, Results.CARILLON, figure.rateKey())),
+                ratio(results.ratioToCarillon(name, broker, figure.rateKey())),
                 Numbers.brief(cpu),
-                ratio(cpu, results.median(name, Results.CARILLON, figure.cpuKey())),
+                ratio(results.ratioToCarillon(name, broker, figure.cpuKey())),
                 Numbers.brief(results.memoryBytes(name, broker) / MIB),
                 Numbers.brief(results.median(name, broker, "latencyMicrosP50")),
                 Numbers.brief(results.median(name, broker, "latencyMicrosP99")),
@@ -144,10 +144,8 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
                 .collect(Collectors.joining(" / "));
     }
 
-    private static String ratio(double value, double carillon) {
-        return Double.isFinite(value / carillon)
-                ? String.format(Locale.ROOT, "%.2f", value / carillon)
-                : "–";
+    private static String ratio(double ratio) {
+        return Double.isFinite(ratio) ? String.format(Locale.ROOT, "%.2f", ratio) : "–";
     }
 
     private static String percent(double part) {

@@ -59,6 +59,19 @@ final class Results {
         return Medians.median(values(load, broker, report -> report.number(key)));
     }
 
+    /**
+     * The median over the rounds of a broker's value divided by Carillon's of the same round, so
+     * that a slow round changes nothing; NaN if no round has both.
+     */
+    double ratioToCarillon(String load, String broker, String key) {
+        return Medians.median(
+                outcomes(load, broker)
+                        .map(Outcome::round)
+                        .map(n -> value(load, broker, n, key) / value(load, CARILLON, n, key))
+                        .filter(Double::isFinite)
+                        .toList());
+    }
+
     double spread(String load, String broker, String key) {
         return Medians.spread(values(load, broker, report -> report.number(key)));
     }
@@ -103,6 +116,15 @@ final class Results {
     /** The most that brokers used while they should have been idle, in cores. */
     double othersCores() {
         return outcomes.stream().mapToDouble(Outcome::othersCores).max().orElse(0);
+    }
+
+    private double value(String load, String broker, int round, String key) {
+        return outcomes(load, broker)
+                .filter(outcome -> outcome.round() == round)
+                .flatMap(outcome -> outcome.report().stream())
+                .flatMapToDouble(report -> report.number(key).stream())
+                .findAny()
+                .orElse(Double.NaN);
     }
 
     private List<Double> values(

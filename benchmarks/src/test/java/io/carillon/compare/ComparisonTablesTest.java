@@ -36,10 +36,26 @@ final class ComparisonTablesTest {
                 tables.summary());
         String row = row(tables.section(Section.TRANSIENT), "other");
         assertEquals(
-                List.of("pairs q1", "other", "55.0k", "9 %", "0.50", "7.00", "4.67", "16.0"),
+                List.of("pairs q1", "other", "55.0k", "9 %", "0.50", "7.00", "5.00", "16.0"),
                 cells(row).subList(0, 8));
         assertEquals("0 / 2 / 0", cells(row).get(10));
         assertEquals("", tables.section(Section.DURABLE));
+    }
+
+    /** The machine halves its speed between the two runs of the second round. */
+    @Test
+    void aRatioComparesRunsOfOneRound() {
+        add("carillon", 1, 100_000, 1.0);
+        add("other", 1, 100_000, 1.0);
+        add("carillon", 2, 100_000, 1.0);
+        add("other", 2, 50_000, 2.0);
+        add("carillon", 3, 50_000, 2.0);
+        add("other", 3, 50_000, 2.0);
+        results.add(Outcome.failed("pairs-q1", "carillon", 4, "did not end in time"));
+        add("other", 4, 50_000, 2.0);
+
+        List<String> cells = cells(row(tables.section(Section.TRANSIENT), "other"));
+        assertEquals(List.of("1.00", "2.00", "1.00"), cells.subList(4, 7));
     }
 
     @Test
