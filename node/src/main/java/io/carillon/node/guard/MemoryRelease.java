@@ -17,6 +17,9 @@ public final class MemoryRelease implements AutoCloseable {
     /** A node that allocates less in an interval is quiet: some thousand messages a second. */
     static final long QUIET_BYTES = 32L << 20;
 
+    /** One that allocates less is nearly idle, so that a pause holds up few messages. */
+    static final long IDLE_BYTES = 2L << 20;
+
     static final int QUIET_INTERVALS = 4;
     static final long GROWTH_BYTES_MIN = 32L << 20;
 
@@ -30,6 +33,9 @@ public final class MemoryRelease implements AutoCloseable {
 
         /** Begins to give back what is not needed, or stops. Does not block. */
         void release(boolean on);
+
+        /** Compacts the heap if it is small, which pauses the node. Does not block. */
+        void compactSmallHeap();
     }
 
     private final Memory memory;
@@ -40,6 +46,7 @@ public final class MemoryRelease implements AutoCloseable {
 
     private int quietIntervals;
     private boolean releasing;
+    private boolean compactionDue;
     private @Nullable ScheduledFuture<?> checks;
 
     MemoryRelease(Memory memory) {
@@ -55,18 +62,25 @@ public final class MemoryRelease implements AutoCloseable {
     }
 
     void check() {
-        long allocated = memory.allocatedBytes();
-        quietIntervals = allocated - allocatedBefore < QUIET_BYTES ? quietIntervals + 1 : 0;
-        allocatedBefore = allocated;
+        long allocated = memory.allocatedBytes() - allocatedBefore;
+        allocatedBefore += allocated;
+        quietIntervals = allocated < QUIET_BYTES ? quietIntervals + 1 : 0;
         heldAtRest = Math.min(heldAtRest, memory.heldBytes());
         if (releasing) {
             releasing = false;
             memory.release(false);
             heldAtRest = memory.heldBytes();
+            compactionDue = true;
         } else if (quietIntervals >= QUIET_INTERVALS
                 && memory.heldBytes() >= heldAtRest + GROWTH_BYTES_MIN) {
             releasing = true;
             memory.release(true);
+        }
+        if (quietIntervals == 0) {
+            compactionDue = false; // the next peak has begun
+        } else if (compactionDue && allocated < IDLE_BYTES) {
+            compactionDue = false;
+            memory.compactSmallHeap();
         }
     }
 

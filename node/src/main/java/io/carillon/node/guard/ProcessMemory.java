@@ -47,9 +47,13 @@ final class ProcessMemory implements MemoryRelease.Memory {
         if (on) {
             Thread.ofVirtual().name("store-flush").start(store::emptyWriteBuffers);
             beforeMarking = set(MARKING);
-            return;
+        } else {
+            restore(beforeMarking);
         }
-        restore(beforeMarking);
+    }
+
+    @Override
+    public void compactSmallHeap() {
         Runtime heap = Runtime.getRuntime();
         if (heap.totalMemory() - heap.freeMemory() < COMPACTED_BYTES_MAX) {
             Thread.ofVirtual().name("heap-compaction").start(ProcessMemory::compact);

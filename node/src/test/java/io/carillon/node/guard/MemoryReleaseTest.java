@@ -17,6 +17,7 @@ final class MemoryReleaseTest {
         final List<Boolean> calls = new ArrayList<>();
         long allocated;
         long held = 800 * MIB;
+        int compactions;
 
         @Override
         public long allocatedBytes() {
@@ -32,6 +33,11 @@ final class MemoryReleaseTest {
         public void release(boolean on) {
             calls.add(on);
             held = 100 * MIB;
+        }
+
+        @Override
+        public void compactSmallHeap() {
+            compactions++;
         }
     }
 
@@ -56,6 +62,28 @@ final class MemoryReleaseTest {
         memory.held++;
         pass(100, MIB);
         assertEquals(List.of(true, false, true, false), memory.calls);
+        assertEquals(2, memory.compactions);
+    }
+
+    @Test
+    void lightTrafficIsNotPausedByCompaction() {
+        pass(100, MemoryRelease.IDLE_BYTES);
+        assertEquals(List.of(true, false), memory.calls);
+        assertEquals(0, memory.compactions);
+
+        pass(100, MemoryRelease.IDLE_BYTES - 1);
+        assertEquals(1, memory.compactions);
+    }
+
+    @Test
+    void aPeakThatBeginsDuringTheReleaseIsNotPausedByCompaction() {
+        pass(MemoryRelease.QUIET_INTERVALS, 0);
+        assertEquals(List.of(true), memory.calls);
+
+        pass(1, MemoryRelease.QUIET_BYTES);
+        pass(1, 0);
+        assertEquals(List.of(true, false), memory.calls);
+        assertEquals(0, memory.compactions);
     }
 
     private void pass(int intervals, long bytesEach) {
