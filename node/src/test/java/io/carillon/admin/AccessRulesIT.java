@@ -15,7 +15,6 @@ import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5ConnAckException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5PubAckException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5SubAckException;
 import com.hivemq.client.mqtt.mqtt5.message.auth.Mqtt5SimpleAuth;
-import io.carillon.api.cli.Main;
 import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.Explanation;
 import io.carillon.auth.password.PasswordFile;
@@ -23,12 +22,11 @@ import io.carillon.config.ConfigReader;
 import io.carillon.e2e.broker.Tool;
 import io.carillon.node.Broker;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.Carillonctl;
 import io.carillon.testing.InstalledProgram;
 import io.carillon.testing.WithOwnNodes;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -169,13 +167,8 @@ final class AccessRulesIT {
 
     /** What carillonctl says, and its exit code. */
     private String ctl(String... arguments) {
-        StringWriter said = new StringWriter();
-        PrintWriter out = new PrintWriter(said);
-        List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("-a", "127.0.0.1:" + broker.adminAddress().orElseThrow().getPort()));
-        int code =
-                Main.run(Map.of("HOME", folder.toString()), out, out, all.toArray(String[]::new));
-        return said + "exit " + code;
+        String address = "127.0.0.1:" + broker.adminAddress().orElseThrow().getPort();
+        return new Carillonctl(address, folder).run(arguments);
     }
 
     private static void assertContains(String part, String text) {

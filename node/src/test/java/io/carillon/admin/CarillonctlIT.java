@@ -176,7 +176,7 @@ final class CarillonctlIT {
     private static String withInput(String input, String... arguments) {
         List<String> command = new ArrayList<>(List.of(PROGRAM.toString()));
         command.addAll(List.of(arguments));
-        command.addAll(List.of("-a", address));
+        command.addAll(List.of("-a", address, Carillonctl.LONG_TIMEOUT));
         return Commands.run(input, command);
     }
 
@@ -224,7 +224,8 @@ final class CarillonctlIT {
 
     @Test
     void theProgramItself() throws IOException, InterruptedException {
-        assertTrue(program("node", "list", "-a", address).contains("n1*"));
+        assertTrue(
+                program("node", "list", "-a", address, Carillonctl.LONG_TIMEOUT).contains("n1*"));
         assertTrue(program("--help").contains("subscription"));
     }
 

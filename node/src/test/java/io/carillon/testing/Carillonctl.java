@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
  * @param program of today's release, or of another one
  */
 public record Carillonctl(String address, Path home, Program program) {
+    /** Tests share the cores, so hashing a password can take longer than the default allows. */
+    public static final String LONG_TIMEOUT = "--timeout=60";
 
     /** The signature of {@link Main#run}. */
     public interface Program {
@@ -54,7 +56,7 @@ public record Carillonctl(String address, Path home, Program program) {
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said);
         List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("-a", address));
+        all.addAll(List.of("-a", address, LONG_TIMEOUT));
         Map<String, String> environment = Map.of("HOME", home.toString());
         int code = program.run(environment, out, out, all.toArray(String[]::new));
         return said + "exit " + code;

@@ -101,7 +101,8 @@ final class OtherCarillonctlIT {
                         "node",
                         "list",
                         "-a",
-                        address(todaysNode));
+                        address(todaysNode),
+                        Carillonctl.LONG_TIMEOUT);
         assertTrue(said.contains(TODAYS + "*"), said);
     }
 
