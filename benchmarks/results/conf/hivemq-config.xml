@@ -2,11 +2,11 @@
 <hivemq>
   <listeners>
     <tcp-listener>
-      <port>38721</port>
+      <port>36713</port>
       <bind-address>127.0.0.1</bind-address>
     </tcp-listener>
     <tls-tcp-listener>
-      <port>33895</port>
+      <port>40979</port>
       <bind-address>127.0.0.1</bind-address>
       <tls>
         <keystore>

@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:45307
+    bind: 127.0.0.1:45181
   tls:
     type: mqtts
-    bind: 127.0.0.1:33687
+    bind: 127.0.0.1:43947
     tls:
       certificate: server.pem
       privateKey: server.key
