@@ -407,6 +407,20 @@ class LeadershipChangeTest {
         assertEquals((TOPIC.name() + "short").length(), metrics.retainedBytes.get());
     }
 
+    /** A refused record leaves its number to the next one, but not those who waited for it. */
+    @Test
+    void everyPublisherIsAnsweredThoughTheLogRefusesTurnAfterTurn() {
+        subscribe("anna", attach("anna"), FILTER);
+        run();
+        log.refusal = AppendRefused.Reason.NOT_LEADER;
+        for (int turn = 0; turn < 3; turn++) {
+            TestNode.TestReceipt receipt = handOut();
+            run();
+            assertEquals(
+                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, receipt.outcome(), "turn " + turn);
+        }
+    }
+
     /** Who asks has to have an answer: it would wait for ever. */
     @Test
     void whoReadsRetainedMessagesIsAnsweredThoughTheLogTakesNothing() {

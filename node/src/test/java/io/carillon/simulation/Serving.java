@@ -7,7 +7,6 @@ import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.delivery.Router;
-import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -18,6 +17,7 @@ import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.LoopMemory;
 import io.carillon.node.cluster.ClusterCore;
+import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
@@ -36,6 +36,8 @@ final class Serving {
     private static final ListenerInfo LISTENER =
             new ListenerInfo(
                     "sim", ListenerInfo.Transport.TCP, ListenerInfo.ClientCertificates.NONE);
+
+    final PublishDispatcher dispatcher;
 
     private final EmbeddedChannel eventLoop;
     private final ConnectionFactory connections;
@@ -83,10 +85,11 @@ final class Serving {
         List<DeliveryLoop> eventLoops =
                 core.deduplicating(
                         deliveryLoops.deliveryLoops().stream().map(this::fromOtherLoops).toList());
-        AtomicReference<ShardDelivery> ways = new AtomicReference<>();
+        AtomicReference<PublishDispatcher> ways = new AtomicReference<>();
         loop.execute(() -> ways.set(core.serve(shards, eventLoops, publisher::get)));
         loop.runUntilIdle();
-        Router router = new Router(trie, eventLoops, ways.get());
+        dispatcher = ways.get();
+        Router router = new Router(trie, eventLoops, dispatcher);
         publisher.set(core.shardRouter(router));
         connections =
                 new ConnectionFactory(

@@ -151,6 +151,10 @@ final class Simulation {
         pass(REST_MILLIS);
         promises.checkAtEnd(witnesses);
         for (SimNode node : nodes) {
+            if (!passUntil(
+                    REST_MILLIS, () -> node.running().serving.dispatcher.unansweredBytes() == 0)) {
+                world.bad(node + " waits for answers that do not come");
+            }
             if (node.failures() > 0) {
                 world.bad(
                         node

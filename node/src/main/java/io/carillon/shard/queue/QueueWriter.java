@@ -30,7 +30,7 @@ public final class QueueWriter {
     private final DeduplicationTable deduplication;
 
     /** What waits for the newest record, if anything that was queued does. */
-    private Waiting waiting = new Waiting(-1);
+    private @Nullable Waiting waiting;
 
     private int publicationsWaiting;
 
@@ -67,6 +67,7 @@ public final class QueueWriter {
         }
 
         void failed() {
+            waiting = null; // the next record has the number of one that was refused
             deduplication.forget();
             publicationsWaiting -= told.size();
             told.forEach(each -> done(each.receipt(), shard.journal().failure()));
@@ -200,13 +201,14 @@ public final class QueueWriter {
 
     private void await(List<Placed> placed, Told told) {
         Journal journal = shard.journal();
-        if (waiting.record != journal.newest()) {
-            Waiting next = new Waiting(journal.newest());
-            waiting = next;
-            journal.whenDurable(next::durable, next::failed);
+        Waiting group = waiting;
+        if (group == null || group.record != journal.newest()) {
+            group = new Waiting(journal.newest());
+            waiting = group;
+            journal.whenDurable(group::durable, group::failed);
         }
-        waiting.placed.addAll(placed);
-        waiting.told.add(told);
+        group.placed.addAll(placed);
+        group.told.add(told);
         publicationsWaiting++;
     }
 
