@@ -22,11 +22,15 @@ public final class Rows {
     private static final int OPENED = 2;
     private static final int GROUPS = 4;
 
+    /** What an author usually takes beside its client id. */
+    private static final int AUTHOR_BYTES = 24;
+
     private Rows() {}
 
     public static byte[] encode(RetainedRow retained) {
-        FieldWriter row = RowFormat.begin(24 + retained.message().bytes());
         Author author = retained.author();
+        int authorBytes = author == null ? 0 : AUTHOR_BYTES + author.clientId().length();
+        FieldWriter row = RowFormat.begin(24 + authorBytes + retained.message().bytes());
         row.putByte(retained.qos().level() | (author == null ? 0 : AUTHOR));
         if (author != null) {
             row.putText(author.clientId());

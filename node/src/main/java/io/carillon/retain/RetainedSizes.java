@@ -17,6 +17,9 @@ final class RetainedSizes {
     private static final long FREE = 0;
     private static final long PRIME = (1L << 61) - 1;
 
+    /** So many bytes are a number below {@link #PRIME}. */
+    private static final int COEFFICIENT_BYTES = 7;
+
     /** Secret, so that nobody can choose topics with the same hash. */
     private static final long BASE = new SecureRandom().nextLong(1L << 32, PRIME);
 
@@ -31,12 +34,17 @@ final class RetainedSizes {
 
     /**
      * The topic as a polynomial at {@link #BASE}: two topics of n bytes have the same hash with a
-     * chance of n in 2^61.
+     * chance below n in 2^61.
      */
     static long hash(Topic topic) {
+        byte[] bytes = topic.utf8();
         long hash = 0;
-        for (byte each : topic.utf8()) {
-            long factor = hash + (each & 0xFF); // no byte of a topic is 0
+        for (int from = 0; from < bytes.length; from += COEFFICIENT_BYTES) {
+            long coefficient = 0; // tells its length too, as no byte of a topic is 0
+            for (int i = from; i < Math.min(bytes.length, from + COEFFICIENT_BYTES); i++) {
+                coefficient = coefficient << Byte.SIZE | (bytes[i] & 0xFF);
+            }
+            long factor = hash + coefficient;
             long low = factor * BASE;
             long sum = (low & PRIME) + (Math.multiplyHigh(factor, BASE) << 3 | low >>> 61);
             hash = (sum & PRIME) + (sum >>> 61);
