@@ -168,7 +168,10 @@ class LeadershipChangeTest {
     }
 
     private FakeChannel attach(String client) {
-        FakeChannel channel = new FakeChannel();
+        return attach(client, new FakeChannel());
+    }
+
+    private FakeChannel attach(String client, FakeChannel channel) {
         shards.attach(
                 new AttachRequest(
                         client, Principal.user("user"), false, 3_600, 100, null, channel));
@@ -366,11 +369,15 @@ class LeadershipChangeTest {
     }
 
     private TestNode.TestReceipt handOut() {
+        return handOut(QoS.AT_LEAST_ONCE);
+    }
+
+    private TestNode.TestReceipt handOut(QoS qos) {
         TestNode.TestReceipt receipt = new TestNode.TestReceipt();
         shards.give(
                 0,
                 new ShardMessage(
-                        TestNode.publication(TOPIC.name(), "x", QoS.AT_LEAST_ONCE, false),
+                        TestNode.publication(TOPIC.name(), "x", qos, false),
                         new ShardMessage.Purpose.Matching(),
                         null),
                 receipt);
@@ -386,6 +393,47 @@ class LeadershipChangeTest {
                 receipt);
         run();
         return receipt.outcome();
+    }
+
+    @Test
+    void queuedQos0OutlivesTheLeaderWhileItsClientIsAway() {
+        queueAtQos0And1("anna");
+        changeLeader();
+        assertEquals(List.of(QoS.AT_MOST_ONCE, QoS.AT_LEAST_ONCE), published(attach("anna")));
+    }
+
+    /** At most once: what was sent is not stored, so the next leader can't know. */
+    @Test
+    void queuedQos0IsDroppedIfTheLastLeaderMayHaveSentIt() {
+        queueAtQos0And1("anna");
+        FakeChannel slow = new FakeChannel();
+        slow.congested = true;
+        assertEquals(List.of(), published(attach("anna", slow)));
+        changeLeader();
+        assertEquals(List.of(QoS.AT_LEAST_ONCE), published(attach("anna")));
+    }
+
+    private void queueAtQos0And1(String client) {
+        FakeChannel channel = attach(client);
+        subscribe(client, channel, FILTER);
+        run();
+        shards.execute(client, channel.attachment(), new Detach(true, 3_600));
+        run();
+        handOut(QoS.AT_MOST_ONCE);
+        handOut(QoS.AT_LEAST_ONCE);
+        run();
+    }
+
+    private void changeLeader() {
+        log.lose();
+        log.win();
+        run();
+        others.answer();
+        run();
+    }
+
+    private static List<QoS> published(FakeChannel channel) {
+        return channel.sent.stream().map(packet -> ((Publish) packet).qos()).toList();
     }
 
     /** The log may know that another node leads before the shard is told. */

@@ -73,6 +73,13 @@ final class Nodes implements AutoCloseable {
         cluster.awaitReady();
     }
 
+    /** Waits until the shards are spread over the nodes, so that none changes its leader. */
+    void awaitCalm() {
+        if (cluster.nodes().size() > 1) {
+            cluster.awaitCalm();
+        }
+    }
+
     /** A use of nodes. */
     interface Use {
         void with(Nodes nodes) throws IOException;

@@ -45,6 +45,7 @@ final class Queues implements Part {
 
     @Override
     public void find(Nodes nodes) throws IOException {
+        nodes.awaitCalm(); // a new leader drops QoS 0 messages that the last one may have sent
         Instant stored = nodes.storedAt();
         List<Publish> published = Samples.below(TOPIC, stored);
         List<Seen> expected = new ArrayList<>();
