@@ -79,8 +79,9 @@
       -XX:+UseCompactObjectHeaders
       ${carillon.test.compiler}
       -Xmx1500m</carillon.test.jvmArgs>
-    <!-- Short lives: Java's second compiler, a concurrent collector, and hooks that only fuzzing needs, cost more than they bring. -->
-    <carillon.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -Djazzer.hooks=false</carillon.test.compiler>
+    <!-- Short lives: Java's second compiler, a concurrent collector, and hooks that only fuzzing needs, cost more than they bring.
+         A small space for classes or for code causes full collections, which stop tests for seconds. -->
+    <carillon.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Djazzer.hooks=false</carillon.test.compiler>
 
     <!-- Tests that need more than Java have this tag; the profile `all` runs them, too. -->
     <tests.leftOut>programs</tests.leftOut>

@@ -328,13 +328,22 @@ final class AttackTest {
         }
     }
 
-    /** The node judges the heap as a collection left it, and full collections are costly. */
+    /**
+     * The node judges the heap as a collection of the last ten seconds left it. A full collection
+     * stops the node's checks too, for seconds in a heap that other tests have filled, so several
+     * checks have to fit between two.
+     */
     private static void awaitWhileCollecting(Callable<Boolean> condition) {
-        await().pollInterval(Duration.ofMillis(500))
+        await().pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(4))
+                .atMost(Duration.ofMinutes(1))
                 .until(
                         () -> {
+                            if (condition.call()) {
+                                return true;
+                            }
                             System.gc();
-                            return condition.call();
+                            return false;
                         });
     }
 }
