@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +29,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The same wrong password again is no new guess, and counts once.
  *
- * <p>Memory is fixed: a cell says when all failures that fell into it are forgotten. Two that share
- * a cell share their patience; nobody can choose with whom.
+ * <p>Memory is fixed, 1 MiB, as in a count-min sketch: a count has a cell in each of two rows,
+ * which says when all failures that fell into it are forgotten, and the earlier one holds. So
+ * failures of others count only against one who shares both cells, and nobody can choose with whom.
  */
 @AnyThread
 public final class FailedAttempts {
-    private static final int CELLS = 1 << 16;
+    private static final int CELLS_PER_ROW = 1 << 16;
     private static final long FORGOTTEN_SECONDS = 60;
     private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(FORGOTTEN_SECONDS);
 
@@ -66,7 +68,10 @@ public final class FailedAttempts {
         }
     }
 
-    private final AtomicLongArray forgottenAt = new AtomicLongArray(CELLS);
+    /** Where one count is kept. */
+    private record Cells(int first, int second) {}
+
+    private final AtomicLongArray table = new AtomicLongArray(2 * CELLS_PER_ROW);
     private final AddressGroups groups;
     private final KeyedHash keyed;
     private final SecretFingerprints wrong;
@@ -168,8 +173,8 @@ public final class FailedAttempts {
         add(Clients.ALL, from, user);
         add(1, Clients.KNOWN, from, user, client);
         long now = clock.getAsLong();
-        forgottenAt.updateAndGet(
-                cell(Clients.ONE, from, client),
+        update(
+                cells(Clients.ONE, from, client),
                 until -> Math.min(Math.max(until, now) + mistakeNanos, now + FORGOTTEN_NANOS));
     }
 
@@ -194,7 +199,7 @@ public final class FailedAttempts {
 
     private boolean guesses(byte[] from, byte[] client) {
         return client.length > 0
-                && forgottenAt.get(cell(Clients.ONE, from, client)) + mistakeNanos
+                && forgottenAt(cells(Clients.ONE, from, client)) + mistakeNanos
                         > clock.getAsLong() + FORGOTTEN_NANOS;
     }
 
@@ -208,20 +213,31 @@ public final class FailedAttempts {
      * @param times how often the limit is free
      */
     private boolean isUsedUp(int times, Clients clients, byte[]... whose) {
-        return forgottenAt.get(cell(clients, whose)) + costNanos / times
+        return forgottenAt(cells(clients, whose)) + costNanos / times
                 > clock.getAsLong() + FORGOTTEN_NANOS;
     }
 
     private void add(int times, Clients clients, byte[]... whose) {
         long now = clock.getAsLong();
-        forgottenAt.updateAndGet(
-                cell(clients, whose), until -> Math.max(until, now) + costNanos / times);
+        update(cells(clients, whose), until -> Math.max(until, now) + costNanos / times);
     }
 
-    private int cell(Clients clients, byte[]... whose) {
+    private long forgottenAt(Cells cells) {
+        return Math.min(table.get(cells.first()), table.get(cells.second()));
+    }
+
+    private void update(Cells cells, LongUnaryOperator change) {
+        table.updateAndGet(cells.first(), change);
+        table.updateAndGet(cells.second(), change);
+    }
+
+    private Cells cells(Clients clients, byte[]... whose) {
         byte[][] parts = Arrays.copyOf(whose, whose.length + 1);
         parts[whose.length] = new byte[] {(byte) clients.tag};
-        return ByteBuffer.wrap(keyed.of(parts)).getInt() & (CELLS - 1);
+        ByteBuffer hash = ByteBuffer.wrap(keyed.of(parts));
+        int first = hash.getInt() & (CELLS_PER_ROW - 1);
+        int second = hash.getInt() & (CELLS_PER_ROW - 1);
+        return new Cells(first, CELLS_PER_ROW + second);
     }
 
     /** Those that count as one with a client's. */

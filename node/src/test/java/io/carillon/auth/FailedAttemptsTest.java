@@ -40,6 +40,17 @@ final class FailedAttemptsTest {
         assertEquals(5, guess(HERE, "guesser", "ann", 100));
     }
 
+    /** Of so many, some share a cell with a guesser. */
+    @Test
+    void guessersElsewhereHoldOffNoOtherUser() {
+        for (int i = 0; i < 100; i++) {
+            assertEquals(5, guess("198.51.100." + i, "guesser", "name-" + i, 5));
+        }
+        for (int i = 0; i < 1_000; i++) {
+            assertLookedAt(HERE, "phone-" + i, "user-" + i);
+        }
+    }
+
     /** By mistake. */
     @Test
     void whoIsWrongTwiceIsNoGuesser() {
