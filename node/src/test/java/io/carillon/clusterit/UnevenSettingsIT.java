@@ -35,7 +35,11 @@ final class UnevenSettingsIT {
     @Test
     void theOthersGoOn() {
         List<String> common = List.of("cluster.shards=" + SHARDS, "cluster.replicas=1");
-        List<String> own = List.of("mqtt.maxPacketSize=32MiB", "cluster.replicas=3");
+        List<String> own =
+                List.of(
+                        "mqtt.maxPacketSize=32MiB",
+                        "cluster.replicas=3",
+                        "mqtt.publishTimeout=" + WAIT_SECONDS + "s");
         try (Cluster cluster =
                         new Cluster(
                                 folder.resolve("uneven"),
@@ -73,7 +77,7 @@ final class UnevenSettingsIT {
         TestClient publisher = clients.connect(odd);
         Message large = Message.of(topic, "x".repeat(LARGE), 1);
         Message small = Message.of(topic, "after it", 1);
-        // Copies of it go to all nodes and their disks, on a machine that may be busy.
+        // On a busy machine a copy of it takes longer than an election, and leaders change.
         publisher.publishing(large).orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
         publisher.publish(small);
         odd.process().kill9();
