@@ -493,12 +493,16 @@ class RaftLogTest {
     }
 
     static RaftSettings cutOften() {
+        return cutOften(64 << 10);
+    }
+
+    static RaftSettings cutOften(long fillBytesPerSecond) {
         RaftSettings plain = TestGroup.settings();
         return new RaftSettings(
                 plain.sync(),
                 plain.timing(),
                 plain.bounds(),
-                new RaftSettings.Retention(50, 1 << 20, 600_000, 100, 64 << 10),
+                new RaftSettings.Retention(50, 1 << 20, 600_000, 100, fillBytesPerSecond),
                 plain.comparison());
     }
 }

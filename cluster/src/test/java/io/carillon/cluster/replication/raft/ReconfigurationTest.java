@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** A shard gets other voters, in one thread; the test says what goes wrong. */
@@ -220,6 +221,41 @@ class ReconfigurationTest {
     }
 
     @Test
+    void aLatePartOfTheSealedGenerationLeavesTheNextOnesStateAlone() {
+        TestGroup small = new TestGroup(3, RaftLogTest.cutOften(1 << 30));
+        TestGroup.Node leader = small.leader();
+        TestGroup.Node away = small.other(leader);
+        TestGroup.Node third = small.nodes.get(3 - leader.number - away.number);
+        away.up = false;
+        String firstPart = "a".repeat(1 << 20);
+        leader.append(firstPart);
+        for (int i = 0; i < 500; i++) {
+            leader.append("r" + i);
+            small.pass(1);
+        }
+        small.holdsBack = (generation, frame) -> frame.length > firstPart.length();
+        away.restart();
+        passUntil(small, () -> !small.heldBack.isEmpty());
+
+        GroupConfiguration next =
+                small.generation().next(TestGroup.voters(List.of(third, away, leader)));
+        leader.log.reassign(TestGroup.SHARD, next);
+        while (!next.equals(leader.log.generation(TestGroup.SHARD))) {
+            third.run();
+            leader.run();
+        }
+        third.up = false;
+        passUntil(small, () -> next.equals(away.log.generation(TestGroup.SHARD)));
+        small.holdsBack = (generation, frame) -> generation == 1;
+        small.latencyMillis = 10;
+        passUntil(small, () -> away.has(firstPart));
+        small.heldBack.getFirst().run();
+
+        passUntil(small, () -> away.log.installs() > 0);
+        assertTrue(away.has(firstPart) && away.has("r499"));
+    }
+
+    @Test
     void aLeaderMayLeave() {
         append("a");
         five.pass(500);
@@ -412,6 +448,13 @@ class ReconfigurationTest {
 
     private TestGroup.Node other(TestGroup.Node than) {
         return five.other(than);
+    }
+
+    private static void passUntil(TestGroup group, BooleanSupplier condition) {
+        for (int i = 0; i < 5 * ELECTION_MILLIS && !condition.getAsBoolean(); i++) {
+            group.pass(1);
+        }
+        assertTrue(condition.getAsBoolean(), "it has not come to that");
     }
 
     private void done(CompletableFuture<Void> future) {

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes with one shard in one thread and on a network that works, unless a test says otherwise. */
@@ -39,6 +40,11 @@ final class TestGroup {
     final ManualClock clock = new ManualClock(0);
     final List<Node> nodes = new ArrayList<>();
     final Set<Integer> silent = new HashSet<>();
+
+    /** Says by generation and frame which ones wait in {@link #heldBack} for the test. */
+    BiPredicate<Long, byte[]> holdsBack = (generation, frame) -> false;
+
+    final List<Runnable> heldBack = new ArrayList<>();
 
     /** How long frames take that are not small. */
     long delayMillis;
@@ -192,7 +198,9 @@ final class TestGroup {
         private void send(NodeId to, ShardId shard, long generation, byte[] frame) {
             framesOut++;
             bytesOut += frame.length;
-            if (delayMillis > 0 && frame.length > LARGE_BYTES) {
+            if (holdsBack.test(generation, frame)) {
+                heldBack.add(() -> deliver(to, shard, generation, frame));
+            } else if (delayMillis > 0 && frame.length > LARGE_BYTES) {
                 loop.schedule(delayMillis, () -> deliver(to, shard, generation, frame));
             } else if (latencyMillis > 0) {
                 loop.schedule(latencyMillis, () -> deliver(to, shard, generation, frame));

@@ -103,6 +103,9 @@ public final class SnapshotInstall {
         if (part.term() < node.term() || part.term() != sourceTerm || !from.equals(source)) {
             return;
         }
+        if (applier.next() != null) {
+            return; // the state is the next generation's by now
+        }
         if (part.part() == 0 && part.transfer() != transfer) {
             if (!isNeeded(part)) {
                 return;
