@@ -37,6 +37,14 @@ class RaftSimulationTest {
         run(LongStream.of(19, 109, 1543), Disks.RESTORED);
     }
 
+    /**
+     * One was away while all other voters left, and one's disk is due while a seal is under way.
+     */
+    @Test
+    void rareTurnsOfAReconfigurationEndWell() {
+        run(LongStream.of(4_001_672, 2_000_494), Disks.SOUND);
+    }
+
     @Test
     void manySeedsOnDemand() {
         long first = Long.getLong("raft.firstSeed", 100_000);

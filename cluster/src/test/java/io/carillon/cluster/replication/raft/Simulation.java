@@ -346,6 +346,7 @@ final class Simulation {
 
     private void repair() {
         reseats.repairAll();
+        reseats.askLeaders();
         at(300, this::repair);
     }
 

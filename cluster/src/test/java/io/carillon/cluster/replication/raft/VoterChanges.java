@@ -1,5 +1,6 @@
 package io.carillon.cluster.replication.raft;
 
+import io.carillon.cluster.Epoch;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
@@ -7,7 +8,9 @@ import io.carillon.cluster.replication.raft.store.StoredGroup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
@@ -23,6 +26,7 @@ final class VoterChanges {
     private final Random random;
     private final List<NodeUnderTest> nodes;
     private final List<ShardId> shards;
+    private final Map<ShardId, List<GroupConfiguration>> asked = new HashMap<>();
     private long completed;
 
     VoterChanges(Random random, List<NodeUnderTest> nodes, int shards) {
@@ -63,7 +67,22 @@ final class VoterChanges {
         }
     }
 
+    /** As a node's scaling does: who was away learns which of its replicas nobody needs. */
+    void askLeaders() {
+        for (ShardId shard : shards) {
+            for (NodeUnderTest leader : nodes) {
+                Epoch epoch = leader.epoch(shard);
+                for (NodeUnderTest node : nodes) {
+                    if (epoch != null && node.isUp() && !node.equals(leader)) {
+                        node.log().ask(shard, leader.voter().node(), epoch.generation());
+                    }
+                }
+            }
+        }
+    }
+
     private void begin(NodeUnderTest leader, ShardId shard, GroupConfiguration next) {
+        asked.computeIfAbsent(shard, any -> new ArrayList<>()).add(next);
         leader.log().reassign(shard, next).thenRun(() -> completed++);
     }
 
@@ -124,11 +143,15 @@ final class VoterChanges {
                                         >= generation.majority());
     }
 
-    /** The generations that some node has a replica of. */
+    /** The generations that some node has a replica of, and those whose seal may be under way. */
     private Stream<GroupConfiguration> alive(ShardId shard) {
         Set<GroupConfiguration> alive =
                 nodes.stream().flatMap(node -> replicas(node, shard)).collect(Collectors.toSet());
-        return alive.stream();
+        long newest = alive.stream().mapToLong(GroupConfiguration::number).max().orElse(0);
+        Stream<GroupConfiguration> coming =
+                asked.getOrDefault(shard, List.of()).stream()
+                        .filter(next -> next.number() > newest);
+        return Stream.concat(alive.stream(), coming);
     }
 
     private static Stream<GroupConfiguration> replicas(NodeUnderTest node, ShardId shard) {
