@@ -256,6 +256,22 @@ class ReconfigurationTest {
     }
 
     @Test
+    void aLeaderThatIsToStaySealsOnlyWhatItsOwnDiskHas() {
+        append("a");
+        five.pass(500);
+        TestGroup.Node leader = five.leader();
+        TestGroup.Node leaving = other(leader);
+        leader.diskHangs = true;
+        append("b"); // on the disks of the two others
+        CompletableFuture<Void> moved = reassign(leader, swap(leaving, five.nodes.get(3)));
+        five.pass(500);
+        assertNull(Objects.requireNonNull(StoredGroup.read(leaving.store, TestGroup.SHARD)).next());
+
+        leader.diskHangs = false;
+        done(moved);
+    }
+
+    @Test
     void aLeaderMayLeave() {
         append("a");
         five.pass(500);

@@ -247,11 +247,14 @@ public final class GroupNode {
         }
     }
 
-    /** The followers that have the leader's whole log; empty if this node does not lead. */
+    /** Who has the leader's whole log on disk, itself too; empty if this node does not lead. */
     public Set<GroupMember> complete() {
         LeaderState leader = state().leaderState();
         Set<GroupMember> complete = new HashSet<>();
         if (leader != null) {
+            if (leader.flushedLogIndex() == lastIndex()) {
+                complete.add(self()); // not implied: followers alone can commit
+            }
             leader.getFollowerStates()
                     .forEach(
                             (slot, follower) -> {

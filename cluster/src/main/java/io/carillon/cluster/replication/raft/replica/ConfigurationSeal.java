@@ -9,6 +9,7 @@ import io.carillon.cluster.replication.raft.group.Operation;
 import io.carillon.cluster.replication.raft.store.Applier;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +84,9 @@ final class ConfigurationSeal {
         if (wanted.voters().equals(generation.voters())) {
             return group + " has these voters already";
         }
-        int there = count(staying(wanted), node.inSync());
+        Set<GroupMember> inSync = new HashSet<>(node.inSync());
+        inSync.add(node.self());
+        int there = count(staying(wanted), inSync);
         if (there < needed(wanted)) {
             return "of the voters of "
                     + group
@@ -155,10 +158,7 @@ final class ConfigurationSeal {
         return slots;
     }
 
-    private int count(List<GroupMember> slots, Set<GroupMember> among) {
-        return (int)
-                slots.stream()
-                        .filter(member -> member.equals(node.self()) || among.contains(member))
-                        .count();
+    private static int count(List<GroupMember> slots, Set<GroupMember> among) {
+        return (int) slots.stream().filter(among::contains).count();
     }
 }
