@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:43167
+    bind: 127.0.0.1:46413
   tls:
     type: mqtts
-    bind: 127.0.0.1:45869
+    bind: 127.0.0.1:42695
     tls:
       certificate: server.pem
       privateKey: server.key

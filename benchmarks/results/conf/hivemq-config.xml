@@ -2,11 +2,11 @@
 <hivemq>
   <listeners>
     <tcp-listener>
-      <port>36713</port>
+      <port>45039</port>
       <bind-address>127.0.0.1</bind-address>
     </tcp-listener>
     <tls-tcp-listener>
-      <port>40979</port>
+      <port>41373</port>
       <bind-address>127.0.0.1</bind-address>
       <tls>
         <keystore>

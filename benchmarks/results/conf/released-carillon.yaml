@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:45181
+    bind: 127.0.0.1:36197
   tls:
     type: mqtts
-    bind: 127.0.0.1:43947
+    bind: 127.0.0.1:45351
     tls:
       certificate: server.pem
       privateKey: server.key
