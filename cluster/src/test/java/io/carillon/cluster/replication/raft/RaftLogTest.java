@@ -269,7 +269,7 @@ class RaftLogTest {
 
     @Test
     void aFollowerThatMissedTooMuchIsFilledInParts() {
-        TestGroup small = new TestGroup(3, cutOften());
+        TestGroup small = new TestGroup(3, TestGroup.cutOften());
         TestGroup.Node leader = small.leader();
         TestGroup.Node away = small.other(leader);
         leader.append("before");
@@ -290,7 +290,7 @@ class RaftLogTest {
 
     @Test
     void aFillingThatACrashInterruptsBeginsAgain() {
-        TestGroup small = new TestGroup(3, cutOften());
+        TestGroup small = new TestGroup(3, TestGroup.cutOften());
         TestGroup.Node leader = small.leader();
         TestGroup.Node away = small.other(leader);
         away.up = false;
@@ -490,19 +490,5 @@ class RaftLogTest {
             assertEquals(0, node.loop.failures());
             assertNotNull(node.epoch);
         }
-    }
-
-    static RaftSettings cutOften() {
-        return cutOften(64 << 10);
-    }
-
-    static RaftSettings cutOften(long fillBytesPerSecond) {
-        RaftSettings plain = TestGroup.settings();
-        return new RaftSettings(
-                plain.sync(),
-                plain.timing(),
-                plain.bounds(),
-                new RaftSettings.Retention(50, 1 << 20, 600_000, 100, fillBytesPerSecond),
-                plain.comparison());
     }
 }

@@ -194,23 +194,12 @@ class ReconfigurationTest {
 
     @Test
     void whoMissedTooMuchIsFilledBehindTheSealThoughTheThirdIsGone() {
-        TestGroup small = new TestGroup(3, RaftLogTest.cutOften());
+        TestGroup small = new TestGroup(3, TestGroup.cutOften());
         TestGroup.Node leader = small.leader();
         TestGroup.Node away = small.other(leader);
-        TestGroup.Node third = small.nodes.get(3 - leader.number - away.number);
         away.up = false;
-        for (int i = 0; i < 500; i++) {
-            leader.append("r" + i);
-            small.pass(1);
-        }
-        GroupConfiguration next =
-                small.generation().next(TestGroup.voters(List.of(third, away, leader)));
-        leader.log.reassign(TestGroup.SHARD, next);
-        while (!next.equals(leader.log.generation(TestGroup.SHARD))) {
-            third.run();
-            leader.run();
-        }
-        third.up = false;
+        appendBeyondTheCut(small, leader);
+        sealAndLoseTheThird(small, leader, away);
         away.restart();
         small.pass(5 * ELECTION_MILLIS);
         assertTrue(away.has("r0") && away.has("r499"));
@@ -222,29 +211,18 @@ class ReconfigurationTest {
 
     @Test
     void aLatePartOfTheSealedGenerationLeavesTheNextOnesStateAlone() {
-        TestGroup small = new TestGroup(3, RaftLogTest.cutOften(1 << 30));
+        TestGroup small = new TestGroup(3, TestGroup.cutOften(1 << 30));
         TestGroup.Node leader = small.leader();
         TestGroup.Node away = small.other(leader);
-        TestGroup.Node third = small.nodes.get(3 - leader.number - away.number);
         away.up = false;
         String firstPart = "a".repeat(1 << 20);
         leader.append(firstPart);
-        for (int i = 0; i < 500; i++) {
-            leader.append("r" + i);
-            small.pass(1);
-        }
+        appendBeyondTheCut(small, leader);
         small.holdsBack = (generation, frame) -> frame.length > firstPart.length();
         away.restart();
         passUntil(small, () -> !small.heldBack.isEmpty());
 
-        GroupConfiguration next =
-                small.generation().next(TestGroup.voters(List.of(third, away, leader)));
-        leader.log.reassign(TestGroup.SHARD, next);
-        while (!next.equals(leader.log.generation(TestGroup.SHARD))) {
-            third.run();
-            leader.run();
-        }
-        third.up = false;
+        GroupConfiguration next = sealAndLoseTheThird(small, leader, away);
         passUntil(small, () -> next.equals(away.log.generation(TestGroup.SHARD)));
         small.holdsBack = (generation, frame) -> generation == 1;
         small.latencyMillis = 10;
@@ -464,6 +442,28 @@ class ReconfigurationTest {
 
     private TestGroup.Node other(TestGroup.Node than) {
         return five.other(than);
+    }
+
+    private static void appendBeyondTheCut(TestGroup small, TestGroup.Node leader) {
+        for (int i = 0; i < 500; i++) {
+            leader.append("r" + i);
+            small.pass(1);
+        }
+    }
+
+    /** Returns the next generation, which can't come into force without the one that is away. */
+    private static GroupConfiguration sealAndLoseTheThird(
+            TestGroup small, TestGroup.Node leader, TestGroup.Node away) {
+        TestGroup.Node third = small.nodes.get(3 - leader.number - away.number);
+        GroupConfiguration next =
+                small.generation().next(TestGroup.voters(List.of(third, away, leader)));
+        leader.log.reassign(TestGroup.SHARD, next);
+        while (!next.equals(leader.log.generation(TestGroup.SHARD))) {
+            third.run();
+            leader.run();
+        }
+        third.up = false;
+        return next;
     }
 
     private static void passUntil(TestGroup group, BooleanSupplier condition) {

@@ -30,7 +30,7 @@ class RestoredDisksTest {
 
     @Test
     void alsoIfTheThirdHasCutItsLog() {
-        trio = new TestGroup(3, RaftLogTest.cutOften());
+        trio = new TestGroup(3, TestGroup.cutOften());
         restoreTwo(400);
         append("c1", "c2", "c3");
         trio.nodes.get(2).restart();

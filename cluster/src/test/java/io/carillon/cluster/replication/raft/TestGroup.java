@@ -79,6 +79,20 @@ final class TestGroup {
         return RaftSettings.of(new SyncPolicy.Always());
     }
 
+    static RaftSettings cutOften() {
+        return cutOften(64 << 10);
+    }
+
+    static RaftSettings cutOften(long fillBytesPerSecond) {
+        RaftSettings plain = settings();
+        return new RaftSettings(
+                plain.sync(),
+                plain.timing(),
+                plain.bounds(),
+                new RaftSettings.Retention(50, 1 << 20, 600_000, 100, fillBytesPerSecond),
+                plain.comparison());
+    }
+
     /** The first one. */
     GroupConfiguration generation() {
         return new GroupConfiguration(1, voters(nodes.subList(0, voters)));
