@@ -137,7 +137,32 @@ final class SnGatewayTest {
                 """);
     }
 
+    /** Else it would get the message when it wakes the next time, perhaps hours later. */
+    @Test
+    void staysAwakeForAMessageThatAStalledLoopHasYetToWrite() {
+        sensors.play(
+                """
+                > 0A 04 00 01 00 3C 'dev1'
+                < 03 05 00
+                > 04 18 00 3C
+                < 02 18
+                > 06 16 'dev1'
+                """);
+        handOver(QoS.AT_MOST_ONCE, "1");
+        sensors.broker.pass(50);
+        sensors.play(
+                """
+                < 08 0C 02 'xy' 00 00 '1'
+                < 02 17
+                """);
+    }
+
     private void publish(QoS qos, String text) {
+        handOver(qos, text);
+        sensors.broker.settle();
+    }
+
+    private void handOver(QoS qos, String text) {
         Packet packet =
                 new Publish(
                         Message.of(Topic.of("xy"), text.getBytes(UTF_8)),
@@ -147,6 +172,5 @@ final class SnGatewayTest {
                         qos.acknowledged() ? 1 : 0);
         new ArrayList<>(sensors.broker.sessions.live.values())
                 .forEach(each -> each.channel().send(List.of(packet)));
-        sensors.broker.settle();
     }
 }

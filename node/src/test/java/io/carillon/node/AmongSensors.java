@@ -65,11 +65,26 @@ abstract class AmongSensors {
         return client;
     }
 
+    /** Returns when the broker has routed the message. */
     static void publish(Mqtt5BlockingClient client, String topic, int qos, String text) {
         client.publishWith()
                 .topic(topic)
                 .qos(MqttQos.fromCode(qos))
                 .payload(text.getBytes(UTF_8))
+                .send();
+        if (qos == 0) {
+            // It has no answer, but the next packet of its connection has.
+            client.unsubscribeWith().topicFilter("unused").send();
+        }
+    }
+
+    /** Returns when the broker has stored the message. */
+    static void retain(Mqtt5BlockingClient client, String topic, byte[] payload) {
+        client.publishWith()
+                .topic(topic)
+                .qos(MqttQos.AT_LEAST_ONCE)
+                .retain(true)
+                .payload(payload)
                 .send();
     }
 

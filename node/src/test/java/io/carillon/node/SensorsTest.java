@@ -159,8 +159,8 @@ final class SensorsTest extends AmongSensors {
     void getsWhatIsRetained() throws Exception {
         Broker broker = start();
         Mqtt5BlockingClient panel = panel(broker);
-        panel.publishWith().topic("a/b").retain(true).payload(new byte[] {'r'}).send();
-        panel.publishWith().topic("a/c").retain(true).payload(new byte[300]).send();
+        retain(panel, "a/b", new byte[] {'r'});
+        retain(panel, "a/c", new byte[300]);
         sensor(broker)
                 .play(
                         """
@@ -181,7 +181,7 @@ final class SensorsTest extends AmongSensors {
         Broker broker = start("mqttsn.heldBytes=1KiB");
         Mqtt5BlockingClient panel = panel(broker);
         for (int i = 0; i < 200; i++) {
-            panel.publishWith().topic("r/" + (100 + i)).retain(true).payload(new byte[100]).send();
+            retain(panel, "r/" + (100 + i), new byte[100]);
         }
         SnSocket sensor =
                 sensor(broker)

@@ -138,6 +138,12 @@ public final class EventLoopDelivery implements DeliveryLoop {
         }
     }
 
+    /** Runs a task once all that was handed to this loop so far is flushed. */
+    public void postAfterFlush(Runnable task) {
+        // Twice: the tasks that wait have yet to post their flush.
+        post(() -> post(task));
+    }
+
     /** Flushes it when the turn ends; to be called once per turn and writer. */
     @OnEventLoop
     public void flushLater(TurnWriter writer) {

@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Unsuback;
+import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.Timeouts;
 import io.carillon.net.sn.codec.ReturnCode;
 import io.carillon.net.sn.codec.SnPacket;
@@ -282,11 +283,11 @@ final class SnClient extends Timeouts.Entry {
             uplink.goOn();
         } else if (state == State.AWAKE) {
             int answers = deliveries.answers();
+            EventLoopDelivery delivery = gateway.deliveryLoop();
             var _ =
-                    gateway.deliveryLoop()
-                            .loop()
+                    delivery.loop()
                             .schedule(
-                                    () -> sleepOn(answers),
+                                    () -> delivery.postAfterFlush(() -> sleepOn(answers)),
                                     answers < Uplink.WINDOW ? HANDED_OVER_MILLIS : REFILLED_MILLIS,
                                     TimeUnit.MILLISECONDS);
         }
