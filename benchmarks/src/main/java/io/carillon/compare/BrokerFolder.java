@@ -1,8 +1,7 @@
 package io.carillon.compare;
 
+import io.carillon.nodes.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -16,10 +15,7 @@ record BrokerFolder(Path path, int port, int tlsPort) {
         try {
             clear(path);
             Files.createDirectories(path);
-            try (ServerSocket plain = free();
-                    ServerSocket tls = free()) {
-                return new BrokerFolder(path, plain.getLocalPort(), tls.getLocalPort());
-            }
+            return new BrokerFolder(path, FreePorts.next(), FreePorts.next());
         } catch (IOException e) {
             throw new CompareException("the folder " + path + " cannot be made: " + e, e);
         }
@@ -45,17 +41,5 @@ record BrokerFolder(Path path, int port, int tlsPort) {
                 }
             }
         }
-    }
-
-    static int freePort() throws CompareException {
-        try (ServerSocket socket = free()) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new CompareException("no port is free: " + e, e);
-        }
-    }
-
-    private static ServerSocket free() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.compare;
 
+import io.carillon.nodes.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ record CarillonSetup(Path work, String name, Path program, List<String> settings
         TlsFiles.make(alone.path());
         List<Integer> memberPorts = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
-            memberPorts.add(BrokerFolder.freePort());
+            memberPorts.add(FreePorts.next());
         }
         String seeds =
                 memberPorts.stream()
@@ -67,7 +68,7 @@ record CarillonSetup(Path work, String name, Path program, List<String> settings
                                     "cluster.size=" + NODES,
                                     "cluster.seeds=" + seeds,
                                     "cluster.bind=127.0.0.1:" + memberPorts.get(i),
-                                    "cluster.peerBind=127.0.0.1:" + BrokerFolder.freePort())));
+                                    "cluster.peerBind=127.0.0.1:" + FreePorts.next())));
         }
         return node(version, alone, List.of()).withNodes(nodes);
     }

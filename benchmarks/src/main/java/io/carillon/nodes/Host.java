@@ -1,10 +1,6 @@
 package io.carillon.nodes;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The place where a node runs.
@@ -14,15 +10,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param prefix what a command there begins with; empty for this machine's own network
  */
 public record Host(String address, String member, List<String> prefix) {
-    /** Below those that the system gives to outgoing connections. */
-    private static final int MEMBER_PORT_MIN = 12_000;
-
-    private static final int MEMBER_PORTS = 18_000;
-
-    /** Far from those of a run that was started just before this one. */
-    private static final AtomicInteger NEXT =
-            new AtomicInteger((int) (ProcessHandle.current().pid() * 31 % MEMBER_PORTS));
-
     public Host {
         prefix = List.copyOf(prefix);
     }
@@ -39,23 +26,6 @@ public record Host(String address, String member, List<String> prefix) {
     public static Host loopback(int number) {
         long pid = ProcessHandle.current().pid();
         String address = "127.%d.%d.%d".formatted(1 + (pid >> 8) % 254, pid & 255, number);
-        return new Host(address, "127.0.0.1:" + freePort(), List.of());
-    }
-
-    /** One that nobody listens at, and never the same twice. */
-    private static int freePort() {
-        int port;
-        do {
-            port = MEMBER_PORT_MIN + NEXT.getAndIncrement() % MEMBER_PORTS;
-        } while (!isFree(port));
-        return port;
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+        return new Host(address, "127.0.0.1:" + FreePorts.next(), List.of());
     }
 }

@@ -6,11 +6,9 @@ import io.carillon.e2e.client.Endpoint;
 import io.carillon.e2e.client.Transport;
 import io.carillon.testing.Commands;
 import io.carillon.testing.InstalledProgram;
+import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import org.awaitility.Awaitility;
 
 /** A Mosquitto of Debian on a port of loopback that stays the same when it is started again. */
@@ -36,7 +33,7 @@ public final class Mosquitto implements AutoCloseable {
 
     /** Starts one that lets everybody in, or does what these lines of its configuration say. */
     public static Mosquitto start(Path folder, String... settings) throws IOException {
-        return start(folder, freePort(), settings);
+        return start(folder, Loopback.freePort(), settings);
     }
 
     /** The same at a port that is known before. */
@@ -56,22 +53,6 @@ public final class Mosquitto implements AutoCloseable {
         Files.write(broker.configuration(), lines);
         broker.start();
         return broker;
-    }
-
-    /**
-     * A free one below those that the system gives to connections: one to a port of these may meet
-     * itself.
-     */
-    public static int freePort() throws IOException {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(20_000, 30_000);
-            try (ServerSocket socket =
-                    new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (BindException _) {
-                // Another one, then.
-            }
-        }
     }
 
     private Path configuration() {

@@ -19,6 +19,7 @@ import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Commands;
 import io.carillon.testing.WithOwnNodes;
+import io.carillon.testing.cluster.Loopback;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -230,7 +231,7 @@ final class MosquittoBridgeIT {
         Commands.run("mosquitto_passwd", "-b", users.toString(), "plant-7", "secret");
         Files.writeString(folder.resolve("headquarters-password"), "secret\n");
         Files.move(folder.resolve("ca.pem"), folder.resolve("headquarters-ca.pem"));
-        int port = Mosquitto.freePort();
+        int port = Loopback.freePort();
         try (Mosquitto remote =
                 mosquitto(
                         "listener " + port + " 127.0.0.1",

@@ -8,9 +8,8 @@ import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.ClusterNode;
+import io.carillon.testing.cluster.Loopback;
 import io.carillon.testing.cluster.RunningCluster;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("programs")
 @WithOwnNodes
 final class BridgeIT {
-    private static final int PORT = port();
+    private static final int PORT = Loopback.freePort();
 
     @RegisterExtension
     static final RunningCluster THREE =
@@ -41,14 +40,6 @@ final class BridgeIT {
 
     @TempDir Path folder;
     @AutoClose private final NodeClients clients = new NodeClients();
-
-    private static int port() {
-        try {
-            return Mosquitto.freePort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     @Test
     void movesWhenItsNodeDies() throws Exception {

@@ -14,11 +14,11 @@ import io.carillon.api.v1.GetClientRequest;
 import io.carillon.testing.AdminCalls;
 import io.carillon.testing.InstalledProgram;
 import io.carillon.testing.WithOwnNodes;
+import io.carillon.testing.cluster.Loopback;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,9 +60,9 @@ final class HaproxyIT {
         Files.writeString(
                 folder.resolve("server.pem"),
                 server.getCertificatePathPEM() + server.getPrivateKeyPEM());
-        int one = freePort();
-        int two = freePort();
-        int tls = freePort();
+        int one = Loopback.freePort();
+        int two = Loopback.freePort();
+        int tls = Loopback.freePort();
         try (GuardedNode node =
                 new GuardedNode(
                         folder.resolve("data"),
@@ -167,12 +167,6 @@ final class HaproxyIT {
             return true;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 }

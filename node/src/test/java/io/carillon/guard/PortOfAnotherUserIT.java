@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.InstalledProgram;
 import io.carillon.testing.WithOwnNodes;
+import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class PortOfAnotherUserIT {
         try (GuardedNode node = new GuardedNode(folder.resolve("data"))) {
             Carillonctl ctl = node.carillonctl();
             ctl.expect("ready", "node", "list");
-            int port = freePort();
+            int port = Loopback.freePort();
             Process other = passOn(port, ctl.address());
             try {
                 await().atMost(30, SECONDS).until(() -> accepts(port));
@@ -77,12 +77,6 @@ final class PortOfAnotherUserIT {
             return true;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 }

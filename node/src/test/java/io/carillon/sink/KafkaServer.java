@@ -15,6 +15,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.carillon.e2e.broker.Link;
 import io.carillon.e2e.broker.Pki;
+import io.carillon.testing.cluster.Loopback;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -75,8 +76,8 @@ final class KafkaServer implements AutoCloseable {
             broker.session.timeout.ms=2000
             """;
 
-    private final int directPort = Server.freePort();
-    private final int securePort = Server.freePort();
+    private final int directPort = Loopback.freePort();
+    private final int securePort = Loopback.freePort();
     private final Link link;
     private final Path authority;
     private final ECKey signingKey;
@@ -91,7 +92,7 @@ final class KafkaServer implements AutoCloseable {
                 "file:"
                         + Files.writeString(
                                 folder.resolve("keys.json"), new JWKSet(signingKey).toString());
-        int linkedPort = Server.freePort();
+        int linkedPort = Loopback.freePort();
         link = SinkNode.linkTo(linkedPort);
         Pki pki = new Pki(folder, List.of("127.0.0.1"));
         authority = pki.authorityFile();
@@ -103,7 +104,7 @@ final class KafkaServer implements AutoCloseable {
         Files.writeString(
                 folder.resolve("kafka.properties"),
                 SETTINGS.formatted(
-                        Server.freePort(),
+                        Loopback.freePort(),
                         directPort,
                         linkedPort,
                         link.endpoint().port(),

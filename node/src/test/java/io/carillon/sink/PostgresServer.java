@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.e2e.broker.Pki;
 import io.carillon.testing.InstalledProgram;
+import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.postgresql.util.PSQLException;
 final class PostgresServer implements AutoCloseable {
     static final String PASSWORD = "pass 'word'";
 
-    private final int port = Server.freePort();
+    private final int port = Loopback.freePort();
     private final Path folder;
     private final Path authority;
     private final Server server;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.node.IoTransport;
 import io.carillon.net.listen.channel.ListenException;
+import io.carillon.testing.cluster.Loopback;
 import io.netty.channel.uring.IoUring;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -54,7 +55,7 @@ public final class ListenersTest {
 
     @Test
     void anAddressInUseIsNamedAndNothingStaysOpen() throws Exception {
-        int first = freePort();
+        int first = Loopback.freePort();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
             ListenException error =
@@ -153,12 +154,6 @@ public final class ListenersTest {
             open.listeners.close();
             assertThrows(IOException.class, () -> open.connect("a").close());
             assertEchoes(client);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
         }
     }
 

@@ -20,8 +20,7 @@ import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.config.ConfigReader;
 import io.carillon.loop.ThreadLoop;
 import io.carillon.node.cluster.messaging.LookupPages;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.carillon.testing.cluster.Loopback;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +117,7 @@ final class ClusterSetupTest {
                 setup(
                                 "cluster.size=1",
                                 "cluster.replicas=1",
-                                "cluster.bind=127.1.2.3:" + freePort())
+                                "cluster.bind=127.1.2.3:" + Loopback.freePort())
                         .member(7_777);
         ThreadLoop loop = ThreadLoop.start("cluster");
         ClusterMember member = ClusterMember.start(settings, loop, InstantSource.system());
@@ -160,11 +159,5 @@ final class ClusterSetupTest {
 
     private static <T> T on(ThreadLoop loop, Supplier<CompletionStage<T>> call) {
         return CompletableFuture.supplyAsync(call, loop).thenCompose(stage -> stage).join();
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -14,10 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class Loopback {
     private static final AtomicInteger LAST = new AtomicInteger();
 
-    /** Below those that the system gives to outgoing connections. */
-    private static final int MEMBER_PORT_MIN = 15_000;
+    /** Below those that the system gives to connections, and to listeners that ask for any. */
+    private static final int PORT_MIN = 15_000;
 
-    private static final int MEMBER_PORTS = 15_000;
+    private static final int PORTS = 15_000;
+
+    /** Far from those of the tests that run beside these. */
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger((int) (ProcessHandle.current().pid() * 997 % PORTS));
 
     private Loopback() {}
 
@@ -31,13 +35,13 @@ public final class Loopback {
             throw new IllegalStateException("too many nodes in one run of tests");
         }
         String address = "127.%d.%d.%d".formatted(second, pid & 255, number);
-        return new Host(address, "127.0.0.1:" + freePort(pid * 16 + number), List.of());
+        return new Host(address, "127.0.0.1:" + freePort(), List.of());
     }
 
-    /** The first one from there on that nobody listens at. */
-    private static int freePort(long from) {
-        for (long i = from; ; i++) {
-            int port = MEMBER_PORT_MIN + (int) (i % MEMBER_PORTS);
+    /** A port of 127.0.0.1 that nobody listens at, or gets by chance before the caller does. */
+    public static int freePort() {
+        while (true) {
+            int port = PORT_MIN + NEXT_PORT.getAndIncrement() % PORTS;
             try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return port;
             } catch (IOException e) {
