@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -94,17 +95,22 @@ class ThreadLoopTest {
         CountDownLatch last = new CountDownLatch(1);
         loop.execute(
                 () -> {
-                    loop.schedule(20, last::countDown);
-                    loop.schedule(10, () -> seen.add("10"));
-                    loop.schedule(5, () -> seen.add("5"));
-                    loop.schedule(1, () -> seen.add("never")).cancel();
                     loop.schedule(Long.MAX_VALUE, () -> seen.add("in ten years"));
+                    loop.schedule(1, () -> seen.add("never")).cancel();
+                    // Rising, since any time may pass between two of these calls.
+                    loop.schedule(5, () -> seen.add("5"));
+                    loop.schedule(10, () -> seen.add("10"));
+                    loop.schedule(20, last::countDown);
                 });
-        loop.schedule(7, () -> seen.add("from outside"));
         assertTrue(last.await(10, TimeUnit.SECONDS));
-        assertEquals(List.of("5", "10"), seen.stream().filter(each -> each.length() < 3).toList());
-        assertTrue(seen.contains("from outside"));
-        assertEquals(3, seen.size());
+        assertEquals(List.of("5", "10"), seen);
+    }
+
+    @Test
+    void aTimerFromOutsideFiresOnTheLoop() throws Exception {
+        CompletableFuture<Boolean> inside = new CompletableFuture<>();
+        loop.schedule(7, () -> inside.complete(loop.isInside()));
+        assertTrue(inside.get(10, TimeUnit.SECONDS));
     }
 
     @Test
