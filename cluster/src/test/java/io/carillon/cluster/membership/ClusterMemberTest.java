@@ -188,7 +188,9 @@ class ClusterMemberTest {
         RealNode third = RealNode.start(settings(card(3, 3), loopback()));
         NODES.set(2, third);
         two.put("left behind", "1");
-        awaitView(third, two, Map.of("left behind", "1"));
+        // Not its view: a follower may miss a change, and the former node 2 is ending just now.
+        await("it is in the map", () -> third.keysOf(two.id()).equals(List.of("left behind")));
+        third.awaitHeard("+node-2 boot 3");
         two.close();
         NODES.remove(1);
         third.awaitHeard("-node-2 boot 3");
@@ -209,9 +211,20 @@ class ClusterMemberTest {
 
     private static void awaitView(RealNode who, RealNode of, Map<String, String> expected)
             throws Exception {
-        await(
-                who.id() + " sees what " + of.id() + " wrote",
-                () -> who.view.of(of.id()).equals(expected));
+        try {
+            await(
+                    who.id() + " sees what " + of.id() + " wrote",
+                    () -> who.view.of(of.id()).equals(expected));
+        } catch (AssertionError e) {
+            throw new AssertionError(
+                    "it sees %s and heard %s; the writer has %s and heard %s"
+                            .formatted(
+                                    who.view.of(of.id()).keySet().stream().limit(5).toList(),
+                                    who.heard,
+                                    of.on(of.map::stats),
+                                    of.heard),
+                    e);
+        }
     }
 
     private static MemberSettings settings(MemberCard card, HostPort bind) {

@@ -7,6 +7,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.loop.ThreadLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.InstantSource;
@@ -17,12 +18,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A member on a loopback address with one shared map; writes down what it is told. */
 final class RealNode implements MembersListener, AutoCloseable {
     private static final long WAIT_SECONDS = 40;
+
+    /** Below those that the system gives to connections, and to listeners that ask for any. */
+    private static final int PORT_MIN = 15_000;
+
+    private static final int PORTS = 15_000;
+
+    /** Far from those of the tests that run beside these. */
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger((int) (ProcessHandle.current().pid() * 997 % PORTS));
 
     final ThreadLoop loop;
     final ClusterMember member;
@@ -75,11 +86,17 @@ final class RealNode implements MembersListener, AutoCloseable {
         }
     }
 
+    /** A port that nobody listens at, or gets by chance before the caller does. */
     static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        while (true) {
+            int port = PORT_MIN + NEXT_PORT.getAndIncrement() % PORTS;
+            try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return port;
+            } catch (BindException _) {
+                // It is taken.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
