@@ -415,8 +415,13 @@ sinks:
       #maxBytes: 1MiB
       # How long a message waits for others to go with
       #maxAge: 20ms
-    # Topic for messages that the target refuses for good; without it they are dropped
+    # Topic to which rejected messages are also published
     #deadLetters: sinks/history/refused
+    #deadLetterQueue:
+      # Most rejected messages kept for each queue; then whenFull applies. 0 keeps none
+      #maxMessages: 1000000
+      # Size at which a dead-letter queue is full
+      #maxBytes: 256MiB
     # Longest wait for an answer of the target
     #timeout: 30s
     # Longest time until it tries again; the first is a second

@@ -403,6 +403,12 @@ public final class Outbox {
         }
     }
 
+    /** Removes a message, just read from the store, from anywhere in a queue that has no client. */
+    public void remove(Queued queued, Effects effects) {
+        load();
+        done(queued.seq(), queued.bytes(), effects);
+    }
+
     /** True from nine tenths of a limit on. */
     public boolean isCrowded() {
         load();

@@ -62,7 +62,8 @@ final class LeaderSinks {
                 size.bytes(),
                 oldestMillis,
                 sink.dropped,
-                sink.refused);
+                sink.refused,
+                new LeaderDeadLetters(shard, sessions).size(sink.session));
     }
 
     /** See {@link SinkQueues#enrol}. */
@@ -94,14 +95,14 @@ final class LeaderSinks {
                                 .toList()));
         commands.packets(client, session, List.of(new Unsubscribe(1, stale, UserProperties.NONE)));
         shard.routeAnnouncer()
-                .await(shard.number(), () -> shard.later(() -> whenDurable(now, done)));
+                .await(shard.number(), () -> shard.later(() -> whenDurable(shard, now, done)));
     }
 
     /** See {@link SinkQueues#confirm}. */
     void confirm(SinkSession session, CompletableFuture<Boolean> done) {
         shard.journal().requireRoom();
         sessions.save(queue(session).session);
-        whenDurable(true, done);
+        whenDurable(shard, true, done);
     }
 
     /** Pauses or resumes the queues of a sink; answers how many there are here. */
@@ -116,7 +117,7 @@ final class LeaderSinks {
                 count++;
             }
         }
-        whenDurable(count, done);
+        whenDurable(shard, count, done);
     }
 
     /** Answers how many messages can be read: at once, or when there may be some. */
@@ -143,13 +144,18 @@ final class LeaderSinks {
         Client client = client(session);
         Outbox outbox = outbox(session);
         outbox.passedOn(oldest, new ClientEffects(shard, client));
-        if (!outbox.isCrowded()) {
-            queue(session).release();
+        drained(client);
+        return !queue(session).session.paused();
+    }
+
+    /** Messages have left a sink's queue: resumes what waited for capacity. */
+    static void drained(Client client) {
+        if (!client.requireSubscriber().session().outbox().isCrowded()) {
+            Objects.requireNonNull(client.sink()).release();
         }
         if (client.feed != null) {
             client.feed.resume();
         }
-        return !queue(session).session.paused();
     }
 
     private Outbox outbox(SinkSession session) {
@@ -160,8 +166,12 @@ final class LeaderSinks {
         return Objects.requireNonNull(client(session).sink());
     }
 
-    /** A queue that was deleted and made anew is another one: its positions begin again. */
     private Client client(SinkSession session) {
+        return client(shard, session);
+    }
+
+    /** A queue that was deleted and created again is another one: its positions restart. */
+    static Client client(ShardContext shard, SinkSession session) {
         Client client = shard.clients().get(session.clientId());
         SinkQueue queue = client == null ? null : client.sink();
         if (client == null || queue == null || !queue.session.queueId().equals(session.queueId())) {
@@ -170,7 +180,7 @@ final class LeaderSinks {
         return client;
     }
 
-    private <T> void whenDurable(T answer, CompletableFuture<T> done) {
+    static <T> void whenDurable(ShardContext shard, T answer, CompletableFuture<T> done) {
         Journal journal = shard.journal();
         journal.whenDurable(
                 () -> done.complete(answer),

@@ -148,6 +148,10 @@ final class Leadership {
         return new LeaderSinks(context, sessions, attachments, commands);
     }
 
+    LeaderDeadLetters deadLetters() {
+        return new LeaderDeadLetters(context, sessions);
+    }
+
     void committed(int count) {
         journal.committed(count);
     }

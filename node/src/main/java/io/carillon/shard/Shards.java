@@ -327,7 +327,11 @@ public final class Shards implements SessionOwner, RetainedSource {
 
     /** The shard of a client id or a topic: fixed for ever, since data on disk follows it. */
     public int number(String key) {
+        return number(key, shards.length);
+    }
+
+    static int number(String key, int count) {
         int hash = key.hashCode() * 0x9E3779B9;
-        return Math.floorMod(hash ^ hash >>> 16, shards.length);
+        return Math.floorMod(hash ^ hash >>> 16, count);
     }
 }

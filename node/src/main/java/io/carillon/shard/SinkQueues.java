@@ -24,6 +24,10 @@ public final class SinkQueues {
         this.shards = shards;
     }
 
+    public DeadLetterQueues deadLetters() {
+        return new DeadLetterQueues(shards);
+    }
+
     /** Whether this node leads the shard of a queue, be the queue there or not. */
     public CompletableFuture<Boolean> leads(String clientId) {
         return ask(shards.number(clientId), _ -> true).exceptionally(_ -> false);

@@ -1,11 +1,20 @@
 package io.carillon.sink;
 
+import static io.carillon.sink.QueueLost.await;
+
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.config.sink.WhenFull;
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.record.Queued;
+import io.carillon.record.RejectedMessage;
+import io.carillon.session.QueueSize;
+import io.carillon.shard.DeadLetterQueues;
+import io.carillon.shard.DeadLetterQueues.Move;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.sink.api.SinkMessage;
@@ -19,54 +28,124 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes what a target refuses for good, with the reason. One thread. */
+/**
+ * Moves rejected messages to the dead-letter queue, and publishes them if configured. One thread.
+ */
 final class DeadLetters {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.sink");
     private static final int CHARACTERS_MAX = 2_000;
     private static final long LOG_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final SinkSetup sink;
+    private boolean loggedKept;
     private long loggedNanos = System.nanoTime() - LOG_EVERY_NANOS;
 
     DeadLetters(SinkSetup sink) {
         this.sink = sink;
     }
 
+    /** A message that the target does not have and will not get. */
+    record Rejected(SinkMessage message, String reason) {}
+
     /**
-     * Returns once the dead letter is stored for all who want it.
+     * Durably moves messages, in ascending order, out of the sink's queue. Every earlier message
+     * must be in the target, and the target's position must not pass these before this returns.
      *
-     * @throws IOException if it can't be now
+     * @throws IOException if the dead-letter queue is full; the first messages may have been moved
      */
-    void add(SinkMessage refused, String reason)
+    void add(SinkSession queue, List<Rejected> rejected)
             throws IOException, QueueLost, InterruptedException {
-        // A dead letter of a dead letter could go round between two sinks for ever.
-        boolean isOne =
-                Objects.toString(refused.stamp().client(), "").startsWith(SinkSession.PREFIX);
-        Optional<Topic> topic = sink.config().deadLetters().filter(_ -> !isOne);
-        if (topic.isPresent()) {
-            Publication letter =
-                    new Publication(
-                            letter(topic.get(), refused, reason),
-                            QoS.AT_LEAST_ONCE,
-                            false,
-                            SinkSession.PREFIX + sink.name());
-            ReasonCode outcome = QueueLost.await(sink.host().publish(letter));
-            if (outcome.isError()
-                    && outcome != ReasonCode.QUOTA_EXCEEDED) { // that is a subscriber's own loss
-                throw new IOException("a dead letter can't be stored now: " + outcome);
+        DeadLetterQueues queues = sink.queues().deadLetters();
+        int from = 0;
+        while (from < rejected.size()) {
+            List<Rejected> page =
+                    rejected.subList(
+                            from, Math.min(rejected.size(), from + DeadLetterQueues.PAGE_MAX));
+            List<Move> moves = plan(page, await(queues.size(queue)));
+            if (moves.isEmpty()) {
+                throw new IOException(
+                        "the dead-letter queue is full: replay or purge it with carillonctl sink dead-letters, or raise the limits in sinks.%s.deadLetterQueue"
+                                .formatted(sink.name()));
             }
+            for (Rejected each : page.subList(0, moves.size())) {
+                publish(each);
+            }
+            count(await(queues.add(queue, moves)));
+            log(page.get(moves.size() - 1), moves.getLast().letter() != null);
+            from += moves.size();
         }
-        sink.status().deadLetters.increment();
-        if (System.nanoTime() - loggedNanos >= LOG_EVERY_NANOS) {
-            loggedNanos = System.nanoTime();
-            LOG.warn(
-                    "sink {}: a message of {} is refused for good ({}), and {}; that is said once a minute at most",
-                    sink.name(),
-                    refused.topic(),
-                    reason,
-                    topic.map(each -> "goes to " + each)
-                            .orElse("dropped: see sinks." + sink.name() + ".deadLetters"));
+    }
+
+    /** Decides which messages are stored and which dropped; stops at the first that has to wait. */
+    private List<Move> plan(List<Rejected> rejected, QueueSize stored) {
+        SinkConfig.DeadLetterLimits limits = sink.config().deadLetterLimits();
+        List<Move> moves = new ArrayList<>();
+        long bytes = stored.bytes();
+        for (Rejected each : rejected) {
+            Queued queued = each.message().queued();
+            Message letter = null;
+            if (!limits.reachedBy(stored.messages() + moves.size(), bytes)) {
+                letter =
+                        new RejectedMessage(
+                                        Objects.requireNonNull(queued.message()),
+                                        sink.clock().millis(),
+                                        propertyValue(each.reason()))
+                                .encode();
+                bytes += letter.bytes();
+            } else if (limits.enabled() && sink.config().whenFull() == WhenFull.SLOW) {
+                break;
+            }
+            moves.add(new Move(queued, letter));
         }
+        return moves;
+    }
+
+    private void count(List<Move> moved) {
+        sink.status().deadLetters.add(moved.size());
+        if (sink.config().deadLetterLimits().enabled()) {
+            sink.status().dropped.add(moved.stream().filter(move -> move.letter() == null).count());
+        }
+    }
+
+    private void publish(Rejected rejected) throws IOException, QueueLost, InterruptedException {
+        Optional<Topic> topic = sink.config().deadLetters();
+        // A dead letter of a dead letter could loop between two sinks.
+        if (topic.isEmpty()
+                || Objects.toString(rejected.message().stamp().client(), "")
+                        .startsWith(SinkSession.PREFIX)) {
+            return;
+        }
+        Publication letter =
+                new Publication(
+                        letter(topic.get(), rejected.message(), rejected.reason()),
+                        QoS.AT_LEAST_ONCE,
+                        false,
+                        SinkSession.PREFIX + sink.name());
+        ReasonCode outcome = await(sink.host().publish(letter));
+        // A subscriber's full queue is that subscriber's loss.
+        if (outcome.isError() && outcome != ReasonCode.QUOTA_EXCEEDED) {
+            throw new IOException(
+                    "a dead letter can't be published to " + topic.get() + " now: " + outcome);
+        }
+    }
+
+    private void log(Rejected rejected, boolean kept) {
+        if (System.nanoTime() - loggedNanos < LOG_EVERY_NANOS && kept == loggedKept) {
+            return;
+        }
+        loggedNanos = System.nanoTime();
+        loggedKept = kept;
+        LOG.warn(
+                "sink {}: a message on {} was rejected ({}) and is {}; logged at most once a minute",
+                sink.name(),
+                rejected.message().topic(),
+                rejected.reason(),
+                kept
+                        ? "kept in the dead-letter queue: see carillonctl sink dead-letters list "
+                                + sink.name()
+                        : "dropped, because the dead-letter queue is full or disabled: see sinks."
+                                + sink.name()
+                                + ".deadLetterQueue");
     }
 
     private Message letter(Topic topic, SinkMessage refused, String reason) {
@@ -89,8 +168,10 @@ final class DeadLetters {
     }
 
     private static UserProperties.Pair pair(String name, String value) {
-        return new UserProperties.Pair(
-                name,
-                value.substring(0, Math.min(value.length(), CHARACTERS_MAX)).replace('\0', ' '));
+        return new UserProperties.Pair(name, propertyValue(value));
+    }
+
+    private static String propertyValue(String text) {
+        return text.substring(0, Math.min(text.length(), CHARACTERS_MAX)).replace('\0', ' ');
     }
 }

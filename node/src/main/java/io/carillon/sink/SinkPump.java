@@ -194,7 +194,9 @@ final class SinkPump implements Runnable {
                     split(part, e.culprit()).reversed().forEach(parts::push);
                     continue;
                 }
-                deadLetters.add(part.getFirst(), e.getMessage());
+                deadLetters.add(
+                        session,
+                        List.of(new DeadLetters.Rejected(part.getFirst(), e.getMessage())));
             }
             next = part.getLast().queued().seq() + 1;
             works();

@@ -17,7 +17,7 @@ public final class SinkStatus {
     final LongAdder passed = new LongAdder();
     final LongAdder retries = new LongAdder();
     final LongAdder deadLetters = new LongAdder();
-    private final LongAdder dropped = new LongAdder();
+    final LongAdder dropped = new LongAdder();
     private final LongAdder refused = new LongAdder();
     private final Map<Integer, Condition> conditions = new ConcurrentHashMap<>();
     private volatile List<SinkQueueInfo> queues = List.of();

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param parallel how many queues a new sink has
  * @param queueMessagesMax of each queue
  * @param queueBytesMax of each queue
- * @param deadLetters where a message goes that the target refuses for good
+ * @param deadLetters where rejected messages are also published
  * @param timeoutMillis for one answer of the target
  */
 public record SinkConfig(
@@ -25,6 +25,7 @@ public record SinkConfig(
         long queueBytesMax,
         Batch batch,
         Optional<Topic> deadLetters,
+        DeadLetterLimits deadLetterLimits,
         long retryMillisMax,
         long timeoutMillis,
         SinkLogin login,
@@ -37,4 +38,18 @@ public record SinkConfig(
      * @param ageMillisMax how long the first message waits for more
      */
     public record Batch(int messagesMax, long bytesMax, long ageMillisMax) {}
+
+    /** The limits of each queue's dead-letter queue. */
+    public record DeadLetterLimits(long messagesMax, long bytesMax) {
+        public boolean enabled() {
+            return messagesMax > 0;
+        }
+
+        /**
+         * The last message may exceed the byte limit, so that an empty queue accepts any message.
+         */
+        public boolean reachedBy(long messages, long bytes) {
+            return messages >= messagesMax || bytes >= bytesMax;
+        }
+    }
 }

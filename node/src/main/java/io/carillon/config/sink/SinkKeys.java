@@ -88,7 +88,19 @@ public final class SinkKeys {
                     Types.text(
                             Pattern.compile("[^#+\\p{Cntrl}]{1,256}"), "a topic without wildcards"),
                     "sinks/history/refused",
-                    "Topic for messages that the target refuses for good; without it they are dropped");
+                    "Topic to which rejected messages are also published");
+    private static final Key<Integer> DEAD_LETTER_MESSAGES_MAX =
+            KEYS.of(
+                    "sinks.*.deadLetterQueue.maxMessages",
+                    Types.integer(0, 1_000_000_000),
+                    "1000000",
+                    "Most rejected messages kept for each queue; then whenFull applies. 0 keeps none");
+    private static final Key<Long> DEAD_LETTER_BYTES_MAX =
+            KEYS.of(
+                    "sinks.*.deadLetterQueue.maxBytes",
+                    Units.bytes("1KiB", "1TiB"),
+                    "256MiB",
+                    "Size at which a dead-letter queue is full");
     private static final Key<Long> TIMEOUT =
             KEYS.of(
                     "sinks.*.timeout",
@@ -177,6 +189,9 @@ public final class SinkKeys {
                                 sink.get(BATCH_BYTES_MAX),
                                 sink.get(BATCH_AGE_MAX)),
                         sink.find(DEAD_LETTERS).map(Topic::of),
+                        new SinkConfig.DeadLetterLimits(
+                                sink.get(DEAD_LETTER_MESSAGES_MAX),
+                                sink.get(DEAD_LETTER_BYTES_MAX)),
                         sink.get(RETRY_MAX),
                         sink.get(TIMEOUT),
                         login,

@@ -78,7 +78,9 @@ public record ShardSettings(
 
     /** How much may wait for that client. */
     public QueueLimits queue(String clientId) {
-        return ownQueues.getOrDefault(clientId, queue);
+        return DeadLetterSession.queueOf(clientId) != null
+                ? DeadLetterSession.LIMITS
+                : ownQueues.getOrDefault(clientId, queue);
     }
 
     /** True for a part of the broker itself, such as a bridge: the limits of clients aren't its. */

@@ -1,5 +1,6 @@
 package io.carillon.shard.api;
 
+import io.carillon.session.QueueSize;
 import java.util.List;
 
 /**
@@ -16,4 +17,5 @@ public record SinkQueueInfo(
         long bytes,
         long oldestMillis,
         long dropped,
-        long refused) {}
+        long refused,
+        QueueSize deadLetters) {}

@@ -82,7 +82,13 @@ public final class Sessions {
             give(client, sink.principal());
             return client;
         }
-        own(client, sink.principal());
+        return openInternal(client.id, sink.principal());
+    }
+
+    /** Opens a session of the broker's own, which never expires and never has a connection. */
+    public Client openInternal(String clientId, Principal owner) {
+        Client client = shard.clients().computeIfAbsent(clientId, Client::new);
+        own(client, owner);
         SessionRow row =
                 new SessionRow(
                         nextSession++,
