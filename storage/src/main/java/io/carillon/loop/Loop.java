@@ -15,6 +15,22 @@ public interface Loop extends Executor {
     void execute(Runnable task);
 
     /**
+     * Runs the task ahead of those given to {@link #execute}, if the loop has priorities. Urgent
+     * tasks keep their order among themselves. Any thread; never blocks.
+     */
+    default void executeUrgent(Runnable task) {
+        execute(task);
+    }
+
+    /**
+     * Runs the next part of a long job, so that the loop's timers and sockets are served in
+     * between. Later tasks may overtake it. On the loop.
+     */
+    default void executeYielding(Runnable task) {
+        execute(task);
+    }
+
+    /**
      * The same, unless the loop has stopped: then the task is dropped, and this is false. For what
      * nobody misses where nobody is left. Any thread; never blocks.
      */
@@ -42,6 +58,13 @@ public interface Loop extends Executor {
 
     /** Tasks that wait, roughly. Any thread; for back-pressure and metrics. */
     int pending();
+
+    /**
+     * The duration of the longest recent task; 0 if the loop does not run in real time. Any thread.
+     */
+    default long longestTaskNanos() {
+        return 0;
+    }
 
     /** The loop's name, which is its thread's name: its role, such as {@code shard-0}. */
     String name();

@@ -15,6 +15,7 @@ public final class ManualLoop implements Loop {
     private final String name;
     private final ManualClock clock;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> urgent = new ArrayDeque<>();
     private final TimerQueue timers = new TimerQueue();
     private final TaskGuard guard;
     private List<Runnable> turnEnd = new ArrayList<>();
@@ -34,6 +35,11 @@ public final class ManualLoop implements Loop {
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
+    }
+
+    @Override
+    public void executeUrgent(Runnable task) {
+        urgent.add(task);
     }
 
     @Override
@@ -67,7 +73,7 @@ public final class ManualLoop implements Loop {
 
     @Override
     public int pending() {
-        return tasks.size();
+        return tasks.size() + urgent.size();
     }
 
     @Override
@@ -84,11 +90,11 @@ public final class ManualLoop implements Loop {
         return guard.failures();
     }
 
-    /** Runs the oldest waiting task, a due timer's among them; false if there is none. */
+    /** Runs the next waiting task, a due timer's among them; false if there is none. */
     public boolean runOne() {
         assertOutside();
         enqueueDueTimers();
-        @Nullable Runnable task = tasks.poll();
+        @Nullable Runnable task = urgent.isEmpty() ? tasks.poll() : urgent.poll();
         if (task == null) {
             return false;
         }
@@ -112,7 +118,7 @@ public final class ManualLoop implements Loop {
     public boolean runTurn() {
         assertOutside();
         enqueueDueTimers();
-        int waiting = tasks.size();
+        int waiting = pending();
         for (int i = 0; i < waiting; i++) {
             runOne();
         }

@@ -28,6 +28,9 @@ public final class ThreadLoop implements Loop, AutoCloseable {
     /** Tasks in one turn; then what the turn collected is written. */
     private static final int TURN_TASKS_MAX = 1_024;
 
+    /** A turn also ends after this time, so that timers fire and heartbeats leave under load. */
+    private static final long TURN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
+
     /** How long {@link #close()} lets queued tasks run. */
     private static final long CLOSE_MILLIS_MAX = 10_000;
 
@@ -38,14 +41,19 @@ public final class ThreadLoop implements Loop, AutoCloseable {
 
     private final long startNanos = System.nanoTime();
     private final ConcurrentLinkedQueue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Runnable> urgent = new ConcurrentLinkedQueue<>();
     private final AtomicInteger pending = new AtomicInteger();
     private final AtomicBoolean sleeping = new AtomicBoolean();
     private final TimerQueue timers = new TimerQueue();
     private final TaskGuard guard;
+    private final TaskTimes times;
     private final Thread thread;
     private volatile boolean closing;
     private volatile boolean stopped;
     private long closeDeadlineNanos;
+
+    /** When the turn began or its last task finished: one clock read serves two tasks. */
+    private long nowNanos;
 
     private final Queue<Runnable> afterTask = new ArrayDeque<>();
     private List<Runnable> turnEnd = new ArrayList<>();
@@ -53,6 +61,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
 
     private ThreadLoop(String name) {
         guard = new TaskGuard(name);
+        times = new TaskTimes(name, this::nanosSinceStart);
         thread = Thread.ofPlatform().name(name).unstarted(this::run);
     }
 
@@ -83,13 +92,22 @@ public final class ThreadLoop implements Loop, AutoCloseable {
      */
     @Override
     public void execute(Runnable task) {
+        add(tasks, task);
+    }
+
+    @Override
+    public void executeUrgent(Runnable task) {
+        add(urgent, task);
+    }
+
+    private void add(Queue<Runnable> queue, Runnable task) {
         if (stopped) {
             throw rejected();
         }
         pending.incrementAndGet();
-        tasks.add(task);
+        queue.add(task);
         // The loop may have stopped in between, having seen an empty queue.
-        if (stopped && tasks.remove(task)) {
+        if (stopped && queue.remove(task)) {
             pending.decrementAndGet();
             throw rejected();
         }
@@ -123,6 +141,11 @@ public final class ThreadLoop implements Loop, AutoCloseable {
     @Override
     public int pending() {
         return pending.get();
+    }
+
+    @Override
+    public long longestTaskNanos() {
+        return times.longestNanos();
     }
 
     @Override
@@ -172,38 +195,52 @@ public final class ThreadLoop implements Loop, AutoCloseable {
             turn();
             sleepWhileIdle();
         }
-        while ((!tasks.isEmpty() || !turnEnd.isEmpty()) && nanosSinceStart() < closeDeadlineNanos) {
+        while (hasWork() && nanosSinceStart() < closeDeadlineNanos) {
             turn();
         }
         stopped = true;
         turn(); // what came in just before
     }
 
+    private boolean hasWork() {
+        return !tasks.isEmpty() || !urgent.isEmpty() || !turnEnd.isEmpty();
+    }
+
+    /** Each queue has a budget of its own, so that urgent tasks can't starve the others. */
     private void turn() {
+        nowNanos = nanosSinceStart();
         fireTimers();
+        runSome(urgent);
+        runSome(tasks);
+        runSome(urgent);
+        endTurn();
+    }
+
+    private void runSome(Queue<Runnable> queue) {
+        long deadline = stopped ? Long.MAX_VALUE : nowNanos + TURN_NANOS_MAX;
         int ran = 0;
         Runnable task;
-        while (ran < TURN_TASKS_MAX && (task = tasks.poll()) != null) {
+        while (ran < TURN_TASKS_MAX && nowNanos < deadline && (task = queue.poll()) != null) {
             ran++;
             run(task);
         }
         if (ran > 0) {
             pending.addAndGet(-ran);
         }
-        endTurn();
     }
 
     private void run(Runnable task) {
         for (Runnable next = task; next != null; next = afterTask.poll()) {
             guard.run(next);
         }
+        nowNanos = times.finished(task, nowNanos);
     }
 
     private void fireTimers() {
         if (closing || timers.nextDeadline() == Long.MAX_VALUE) {
             return;
         }
-        long now = nanosSinceStart();
+        long now = nowNanos;
         @Nullable Runnable due;
         while ((due = timers.pollDue(now)) != null) {
             run(due);
@@ -225,12 +262,12 @@ public final class ThreadLoop implements Loop, AutoCloseable {
     }
 
     private void sleepWhileIdle() {
-        if (!tasks.isEmpty() || !turnEnd.isEmpty()) {
+        if (hasWork()) {
             return;
         }
         sleeping.set(true);
         // A task that was added before the flag could be seen would wake nobody.
-        if (tasks.isEmpty() && !closing) {
+        if (!hasWork() && !closing) {
             long deadline = timers.nextDeadline();
             if (deadline == Long.MAX_VALUE) {
                 LockSupport.park(this);

@@ -1,6 +1,7 @@
 package io.carillon.cluster.link.grpc;
 
 import io.carillon.loop.Loop;
+import io.carillon.loop.TaskTimes;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
@@ -13,28 +14,50 @@ import java.util.concurrent.TimeUnit;
 final class NettyLoop implements Loop {
     private final EventLoop loop;
     private final String name;
+    private final TaskTimes times;
 
     NettyLoop(EventLoop loop, String name) {
         this.loop = loop;
         this.name = name;
+        this.times = new TaskTimes(name, System::nanoTime);
         loop.execute(() -> Thread.currentThread().setName(name));
     }
 
     @Override
     public void execute(Runnable task) {
-        loop.execute(task);
+        loop.execute(timed(task));
+    }
+
+    /** Netty runs queued tasks for up to a second before it polls sockets, but not new timers. */
+    @Override
+    public void executeYielding(Runnable task) {
+        schedule(0, task);
+    }
+
+    private Runnable timed(Runnable task) {
+        return () -> {
+            long start = System.nanoTime();
+            task.run();
+            times.finished(task, start);
+        };
+    }
+
+    @Override
+    public long longestTaskNanos() {
+        return times.longestNanos();
     }
 
     @Override
     public Timer schedule(long delayMillis, Runnable task) {
-        ScheduledFuture<?> scheduled = loop.schedule(task, delayMillis, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> scheduled =
+                loop.schedule(timed(task), delayMillis, TimeUnit.MILLISECONDS);
         return () -> scheduled.cancel(false);
     }
 
     @Override
     public void atTurnEnd(Runnable task) {
         assertInside();
-        loop.execute(task);
+        execute(task);
     }
 
     @Override
