@@ -183,6 +183,8 @@ mqtt:
   #maxTopicBytes: 4096
   # Most levels of a topic or topic filter
   #maxTopicLevels: 128
+  # Reject messages whose topic has a control character or a Unicode noncharacter, as Mosquitto does
+  #rejectControlCharacters: false
   # Most user properties of a packet
   #maxUserProperties: 64
   # Refuse payloads that are said to be UTF-8 and aren't

@@ -89,6 +89,7 @@ final class DefaultsTest {
             mqtt.maxSubscriptionsPerClient 10000
             mqtt.maxTopicBytes 4096
             mqtt.maxTopicLevels 128
+            mqtt.rejectControlCharacters false
             mqtt.maxUserProperties 64
             mqtt.outbound.maxBytes 1048576
             mqtt.outbound.slowReaderTimeout 30000

@@ -149,6 +149,13 @@ public final class MqttKeys {
                     "128",
                     "Most levels of a topic or topic filter");
 
+    public static final Key<Boolean> REJECT_CONTROL_CHARACTERS =
+            KEYS.of(
+                    "mqtt.rejectControlCharacters",
+                    Types.BOOLEAN,
+                    "false",
+                    "Reject messages whose topic has a control character or a Unicode noncharacter, as Mosquitto does");
+
     public static final Key<Integer> MAX_USER_PROPERTIES =
             KEYS.of(
                     "mqtt.maxUserProperties",
