@@ -106,11 +106,11 @@ final class Members extends SharedGroup {
     private static long next(
             Targets members, long start, @Nullable Subscriber exclude, boolean online) {
         Target[][] chunks = members.chunks();
-        int chunk = chunkOf(start) & chunks.length - 1;
+        int chunk = chunkOf(start) < chunks.length ? chunkOf(start) : 0;
         int index = indexOf(start);
         for (int seen = 0; seen < members.size(); ) {
             if (index >= chunks[chunk].length) {
-                chunk = chunk + 1 & chunks.length - 1;
+                chunk = chunk + 1 < chunks.length ? chunk + 1 : 0;
                 index = 0;
                 continue;
             }

@@ -1,35 +1,48 @@
 package io.carillon.topic;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of targets, one per subscriber. Immutable; a changed copy shares all but one chunk with its
- * original, so that a filter with a million subscribers takes another for a few microseconds.
+ * An immutable set of targets, one per subscriber: a hash trie over client ids whose leaves are
+ * short arrays. A change copies one path, so it costs the logarithm of the size.
  *
- * <p>The hash of the client id decides the chunk. The order of iteration depends only on the client
- * ids and the changes that led here, so that a simulated run repeats.
+ * <p>The order of iteration depends only on the client ids and the changes that led here, so that a
+ * simulated run repeats.
  */
 public final class Targets {
     /** Nobody. */
-    public static final Targets NONE = new Targets(new Target[][] {{}}, 0);
+    public static final Targets NONE = new Targets(new Target[0]);
 
-    private static final int MEAN_CHUNK_MAX = 64;
-    private static final int MEAN_CHUNK_MIN = 16;
+    private static final int LEAF_MAX = 128;
+    private static final int BRANCH_SIZE_MIN = 32;
+    private static final int BITS = 3;
+    private static final int WIDTH = 1 << BITS;
 
-    /** A power of two of chunks, none of them null. */
-    private final Target[][] chunks;
+    /** Null in a leaf. */
+    private final Targets @Nullable [] children;
 
     private final int size;
 
-    private Targets(Target[][] chunks, int size) {
-        this.chunks = chunks;
+    /** The one array of a leaf. A branch collects those of its leaves when it is first iterated. */
+    private volatile Target @Nullable [][] chunks;
+
+    private Targets(Target[] leaf) {
+        this.children = null;
+        this.size = leaf.length;
+        this.chunks = new Target[][] {leaf};
+    }
+
+    private Targets(Targets[] children, int size) {
+        this.children = children;
         this.size = size;
     }
 
     public static Targets of(Target target) {
-        return new Targets(new Target[][] {{target}}, 1);
+        return new Targets(new Target[] {target});
     }
 
     public int size() {
@@ -38,12 +51,33 @@ public final class Targets {
 
     /** All targets in arrays of any length, zero included; never to be written to. */
     public Target[][] chunks() {
-        return chunks;
+        Target[][] known = chunks;
+        if (known == null) {
+            List<Target[]> leaves = new ArrayList<>();
+            collect(leaves);
+            known = leaves.toArray(Target[][]::new);
+            chunks = known;
+        }
+        return known;
+    }
+
+    private void collect(List<Target[]> leaves) {
+        if (children == null) {
+            leaves.add(leaf());
+            return;
+        }
+        for (Targets child : children) {
+            child.collect(leaves);
+        }
+    }
+
+    private Target[] leaf() {
+        return chunks()[0];
     }
 
     /** Hands over each target. */
     public void forEach(Consumer<Target> action) {
-        for (Target[] chunk : chunks) {
+        for (Target[] chunk : chunks()) {
             for (Target target : chunk) {
                 action.accept(target);
             }
@@ -52,107 +86,103 @@ public final class Targets {
 
     /** The target of a subscriber, or null. */
     public @Nullable Target find(Subscriber subscriber) {
-        Target[] chunk = chunks[chunkOf(subscriber, chunks.length)];
-        int index = indexOf(chunk, subscriber);
-        return index < 0 ? null : chunk[index];
+        Targets node = this;
+        for (int shift = 0; node.children != null; shift += BITS) {
+            node = node.children[slot(subscriber, shift)];
+        }
+        int index = indexOf(node.leaf(), subscriber);
+        return index < 0 ? null : node.leaf()[index];
     }
 
     /** These, with the target in place of the one its subscriber had. */
     Targets with(Target target) {
-        Target[][] copy = chunks.clone();
-        return resized(copy, put(copy, target, false) ? size + 1 : size);
+        return put(target, false, 0);
     }
 
     /** These without the target of a subscriber. */
     Targets without(Subscriber subscriber) {
-        int c = chunkOf(subscriber, chunks.length);
-        Target[] chunk = chunks[c];
-        int index = indexOf(chunk, subscriber);
-        if (index < 0) {
-            return this;
-        }
-        Target[] shorter = Arrays.copyOf(chunk, chunk.length - 1);
-        System.arraycopy(chunk, index + 1, shorter, index, shorter.length - index);
-        Target[][] copy = chunks.clone();
-        copy[c] = shorter;
-        return resized(copy, size - 1);
+        return remove(subscriber, 0);
     }
 
     /** These and those, with one merged target for a subscriber that is in both. */
     Targets union(Targets other) {
-        Targets big = size >= other.size ? this : other;
-        Targets small = big == this ? other : this;
-        Target[][] copy = big.chunks.clone();
-        int count = big.size;
-        for (Target[] chunk : small.chunks) {
+        Targets all = size >= other.size ? this : other;
+        for (Target[] chunk : (size >= other.size ? other : this).chunks()) {
             for (Target target : chunk) {
-                count += put(copy, target, true) ? 1 : 0;
+                all = all.put(target, true, 0);
             }
         }
-        return resized(copy, count);
+        return all;
     }
 
-    /** Puts a target into its chunk, which is copied; returns true if its subscriber is new. */
-    private static boolean put(Target[][] chunks, Target target, boolean merge) {
-        int c = chunkOf(target.subscriber(), chunks.length);
-        Target[] chunk = chunks[c];
-        int index = indexOf(chunk, target.subscriber());
+    private Targets put(Target target, boolean merge, int shift) {
+        if (children != null) {
+            int slot = slot(target.subscriber(), shift);
+            return replace(children, slot, children[slot].put(target, merge, shift + BITS));
+        }
+        Target[] leaf = leaf();
+        int index = indexOf(leaf, target.subscriber());
+        if (index >= 0) {
+            Target[] changed = leaf.clone();
+            changed[index] = merge ? Target.merge(leaf[index], target) : target;
+            return new Targets(changed);
+        }
+        Target[] longer = Arrays.copyOf(leaf, size + 1);
+        longer[size] = target;
+        return size < LEAF_MAX || shift >= Integer.SIZE
+                ? new Targets(longer)
+                : split(longer, shift);
+    }
+
+    private Targets remove(Subscriber subscriber, int shift) {
+        if (children != null) {
+            int slot = slot(subscriber, shift);
+            Targets child = children[slot].remove(subscriber, shift + BITS);
+            return child.size == children[slot].size ? this : replace(children, slot, child);
+        }
+        int index = indexOf(leaf(), subscriber);
         if (index < 0) {
-            Target[] longer = Arrays.copyOf(chunk, chunk.length + 1);
-            longer[chunk.length] = target;
-            chunks[c] = longer;
-            return true;
+            return this;
         }
-        Target[] changed = chunk.clone();
-        changed[index] = merge ? Target.merge(chunk[index], target) : target;
-        chunks[c] = changed;
-        return false;
+        Target[] shorter = Arrays.copyOf(leaf(), size - 1);
+        System.arraycopy(leaf(), index + 1, shorter, index, shorter.length - index);
+        return new Targets(shorter);
     }
 
-    /** Keeps the mean length of a chunk within its bounds. */
-    private static Targets resized(Target[][] chunks, int size) {
-        int count = chunks.length;
-        while (size > (long) count * MEAN_CHUNK_MAX) {
-            count *= 2;
-        }
-        while (count > 1 && size < (long) count * MEAN_CHUNK_MIN) {
-            count /= 2;
-        }
-        return new Targets(count == chunks.length ? chunks : spread(chunks, count), size);
+    /** This branch with another child; a leaf if few targets remain. */
+    private Targets replace(Targets[] siblings, int slot, Targets child) {
+        Targets[] copy = siblings.clone();
+        copy[slot] = child;
+        Targets branch = new Targets(copy, size - siblings[slot].size + child.size);
+        return branch.size >= BRANCH_SIZE_MIN
+                ? branch
+                : new Targets(
+                        Arrays.stream(branch.chunks())
+                                .flatMap(Arrays::stream)
+                                .toArray(Target[]::new));
     }
 
-    private static Target[][] spread(Target[][] chunks, int count) {
-        int[] lengths = new int[count];
-        for (Target[] chunk : chunks) {
-            for (Target target : chunk) {
-                lengths[chunkOf(target.subscriber(), count)]++;
-            }
+    private static Targets split(Target[] leaf, int shift) {
+        Targets[] children = new Targets[WIDTH];
+        Arrays.fill(children, NONE);
+        for (Target target : leaf) {
+            int slot = slot(target.subscriber(), shift);
+            children[slot] = children[slot].put(target, false, shift + BITS);
         }
-        Target[][] spread = new Target[count][];
-        for (int c = 0; c < count; c++) {
-            spread[c] = new Target[lengths[c]];
-        }
-        Arrays.fill(lengths, 0);
-        for (Target[] chunk : chunks) {
-            for (Target target : chunk) {
-                int c = chunkOf(target.subscriber(), count);
-                spread[c][lengths[c]++] = target;
-            }
-        }
-        return spread;
+        return new Targets(children, leaf.length);
     }
 
-    private static int indexOf(Target[] chunk, Subscriber subscriber) {
-        for (int i = 0; i < chunk.length; i++) {
-            if (chunk[i].isFor(subscriber)) {
+    private static int indexOf(Target[] leaf, Subscriber subscriber) {
+        for (int i = 0; i < leaf.length; i++) {
+            if (leaf[i].isFor(subscriber)) {
                 return i;
             }
         }
         return -1;
     }
 
-    private static int chunkOf(Subscriber subscriber, int count) {
+    private static int slot(Subscriber subscriber, int shift) {
         int hash = subscriber.clientId().hashCode() * 0x9E3779B9;
-        return (hash ^ hash >>> 16) & count - 1;
+        return (hash ^ hash >>> 16) >>> shift & WIDTH - 1;
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,6 +73,18 @@ class TargetsTest {
             assertTrue(full.chunks()[c].length < 200, "chunk of " + full.chunks()[c].length);
         }
         assertEquals(1, changed);
+    }
+
+    @Test
+    void oneMoreSubscriberAllocatesLittleHoweverManyThereAre() {
+        Targets fleet = targets(list(0, 200_000));
+        Target next = target(200_000);
+        var thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = thread.getCurrentThreadAllocatedBytes();
+        Targets more = fleet.with(next);
+        long bytes = thread.getCurrentThreadAllocatedBytes() - before;
+        assertEquals(200_001, more.size());
+        assertTrue(bytes < 2_000, bytes + " bytes");
     }
 
     @Test
