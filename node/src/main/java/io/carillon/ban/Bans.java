@@ -32,6 +32,10 @@ import org.slf4j.LoggerFactory;
 public final class Bans implements BanCheck {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.ban");
     private static final String PREFIX = "ban/";
+
+    /** The first key after all with the prefix. */
+    private static final String PREFIX_END = "ban0";
+
     private static final int BANS_MAX = 100_000;
 
     private final Store store;
@@ -78,9 +82,10 @@ public final class Bans implements BanCheck {
     /** Those of an earlier start. Blocks on the store. */
     public static Bans open(Store store, Space space, TimeOfDay clock) {
         SortedMap<String, Ban> stored = new TreeMap<>();
-        try (Cursor cursor = store.cursor(space)) {
+        try (Cursor cursor =
+                store.cursor(space, PREFIX.getBytes(UTF_8), PREFIX_END.getBytes(UTF_8))) {
             boolean more = cursor.seek(PREFIX.getBytes(UTF_8));
-            while (more && new String(cursor.key(), UTF_8).startsWith(PREFIX)) {
+            while (more) {
                 try {
                     Ban ban = Ban.parse(cursor.value());
                     stored.put(ban.key(), ban);

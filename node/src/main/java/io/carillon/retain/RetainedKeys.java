@@ -39,7 +39,8 @@ final class RetainedKeys {
         return ByteBuffer.allocate(PREFIX).putShort((short) shard).array();
     }
 
-    static boolean isOf(int shard, byte[] key) {
-        return ByteBuffer.wrap(key).getShort() == (short) shard;
+    /** The first key of the expiries at that time. */
+    static byte[] expiry(int shard, long atMillis) {
+        return ByteBuffer.allocate(PREFIX + 8).putShort((short) shard).putLong(atMillis).array();
     }
 }

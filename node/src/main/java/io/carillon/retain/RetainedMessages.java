@@ -52,6 +52,9 @@ public final class RetainedMessages {
     private final RetainedSizes sizes;
     private Totals totals;
 
+    /** No message expires earlier: the index has only tombstones before this time. */
+    private long firstExpiryMillis;
+
     /** What was changed since all was last made readable. */
     private final Map<Topic, Recent> changed = new HashMap<>();
 
@@ -109,6 +112,7 @@ public final class RetainedMessages {
     public void reload() {
         makeReadable();
         sizes.clear();
+        firstExpiryMillis = 0;
         totals = storedTotals();
     }
 
@@ -157,6 +161,7 @@ public final class RetainedMessages {
             sizes.put(hash, expiry(row) == Message.NEVER ? row.message().bytes() : EXPIRING);
         }
         recent.row = row;
+        firstExpiryMillis = Math.min(firstExpiryMillis, expiry(row));
         changedBytes += bytes(row);
         if (recent.isTaken) {
             recent.isTaken = false;
@@ -193,17 +198,23 @@ public final class RetainedMessages {
     /**
      * The topics whose messages have expired, at most so many.
      *
+     * @param nowMillis no later expiry has passed
      * @param hasPassed whether a time has passed for sure
      */
-    public List<Topic> expired(LongPredicate hasPassed, int max) {
+    public List<Topic> expired(long nowMillis, LongPredicate hasPassed, int max) {
         makeReadable(); // one that was just replaced has another expiry
         List<Topic> topics = new ArrayList<>();
-        try (Cursor cursor = store.cursor(EXPIRIES)) {
-            boolean more = cursor.seek(RetainedKeys.shard(shard));
+        if (firstExpiryMillis > nowMillis) {
+            return topics;
+        }
+        byte[] from = RetainedKeys.expiry(shard, firstExpiryMillis);
+        try (Cursor cursor =
+                store.cursor(EXPIRIES, from, RetainedKeys.expiry(shard, nowMillis + 1))) {
+            boolean more = cursor.seek(from);
+            firstExpiryMillis = more ? expiryOf(cursor.key()) : nowMillis;
             while (more && topics.size() < max) {
                 byte[] key = cursor.key();
-                long at = ByteBuffer.wrap(key).getLong(RetainedKeys.PREFIX);
-                if (!RetainedKeys.isOf(shard, key) || !hasPassed.test(at)) {
+                if (!hasPassed.test(expiryOf(key))) {
                     break;
                 }
                 byte[] name = Arrays.copyOfRange(key, RetainedKeys.PREFIX + 8, key.length);
@@ -212,6 +223,10 @@ public final class RetainedMessages {
             }
         }
         return topics;
+    }
+
+    private static long expiryOf(byte[] key) {
+        return ByteBuffer.wrap(key).getLong(RetainedKeys.PREFIX);
     }
 
     private void makeReadable() {
@@ -260,13 +275,11 @@ public final class RetainedMessages {
         RetainedWalk walk = new RetainedWalk(shard, filter);
         List<RetainedRow> rows = new ArrayList<>();
         long bytes = 0;
-        try (Cursor cursor = store.cursor(SPACE)) {
+        try (Cursor cursor = store.cursor(SPACE, walk.start(), walk.end())) {
             boolean more = cursor.seek(after == null ? walk.start() : keyAfter(after));
             for (int seeks = 0; more; ) {
                 byte[] key = cursor.key();
-                if (!RetainedKeys.isOf(shard, key)) {
-                    break;
-                }
+
                 byte[] seek = walk.seek(key);
                 if (seek != null) {
                     if (++seeks > SEEKS_MAX) {

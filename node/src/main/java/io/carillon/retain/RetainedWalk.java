@@ -39,6 +39,14 @@ final class RetainedWalk {
         return key.toByteArray();
     }
 
+    /** The first key after all that can match. */
+    byte[] end() {
+        byte[] start = start();
+        return skipsReserved()
+                ? RetainedKeys.shard(shard + 1)
+                : keyAfter(start, start.length, true);
+    }
+
     /**
      * Where to seek from a key that does not match: the lowest key behind it that might.
      *

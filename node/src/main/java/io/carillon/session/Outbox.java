@@ -33,6 +33,7 @@ public final class Outbox {
 
     // For the session.
     private boolean loaded;
+    private boolean crashed;
     private long headSeq;
     private long nextSeq;
     private long committedSeq;
@@ -70,11 +71,7 @@ public final class Outbox {
         this.ready = new ReadAhead(session, store);
         this.sentSeq = sentSeq;
         this.nextSeq = sentSeq;
-        if (crashed) {
-            load();
-            int sentMax = limits.inflightMax() + UNSETTLED_MAX;
-            this.sentSeq = Math.max(sentSeq, store.placeBehind(session, sentMax));
-        }
+        this.crashed = crashed;
     }
 
     /** The queue of a session that is new: nothing is stored of it. */
@@ -88,6 +85,9 @@ public final class Outbox {
 
     /** Messages below this place may have been sent. */
     public long sentSeq() {
+        if (crashed) {
+            load();
+        }
         return sentSeq;
     }
 
@@ -374,7 +374,7 @@ public final class Outbox {
     public boolean mayGoToAnother(Queued queued) {
         return queued.sharedFilter() != null
                 && !queued.released()
-                && (queued.qos() == QoS.AT_LEAST_ONCE || queued.seq() >= sentSeq);
+                && (queued.qos() == QoS.AT_LEAST_ONCE || queued.seq() >= sentSeq());
     }
 
     /** Durable messages from a place on, for a reader that is not attached. They stay queued. */
@@ -497,12 +497,12 @@ public final class Outbox {
         if (loaded) {
             return;
         }
-        loaded = true;
         QueueStore.End end = store.end(session);
         nextSeq = Math.max(nextSeq, end.seq());
         bytesEver = end.bytesEver();
         headSeq = nextSeq;
-        List<Queued> first = store.read(session, 0, Long.MAX_VALUE, 1, 1);
+        List<Queued> first =
+                end.messages() == 0 ? List.of() : store.read(session, 0, Long.MAX_VALUE, 1, 1);
         if (!first.isEmpty()) {
             headSeq = first.getFirst().seq();
             messages = end.messages();
@@ -511,7 +511,12 @@ public final class Outbox {
             double waiting = (double) messages / (nextSeq - headSeq);
             bytes = (long) (waiting * (bytesEver - first.getFirst().bytesBefore()));
             lastQos0Seq = nextSeq - 1; // it may be one
+            if (crashed) {
+                int sentMax = limits.inflightMax() + UNSETTLED_MAX;
+                sentSeq = Math.max(sentSeq, store.placeBehind(session, sentMax));
+            }
         }
         committedSeq = nextSeq;
+        loaded = true;
     }
 }

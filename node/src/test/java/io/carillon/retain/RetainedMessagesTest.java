@@ -83,7 +83,7 @@ final class RetainedMessagesTest {
     private void assertAgrees(Map<Topic, Message> model) {
         long bytes = model.values().stream().mapToLong(Message::bytes).sum();
         assertEquals(new Totals(model.size(), bytes), retained.totals());
-        List<Topic> scheduled = retained.expired(_ -> true, Integer.MAX_VALUE);
+        List<Topic> scheduled = retained.expired(Long.MAX_VALUE - 1, _ -> true, Integer.MAX_VALUE);
         Set<Topic> expiring =
                 model.values().stream()
                         .filter(each -> each.expiresAtMillis() != Message.NEVER)

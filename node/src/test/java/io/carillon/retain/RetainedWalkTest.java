@@ -148,7 +148,8 @@ class RetainedWalkTest {
         RetainedWalk walk = new RetainedWalk(1, filter);
         int steps = 0;
         int found = 0;
-        try (Cursor cursor = store.cursor(RetainedMessages.SPACE)) {
+        try (Cursor cursor =
+                store.cursor(RetainedMessages.SPACE, new byte[0], new byte[] {-1, -1})) {
             for (boolean more = cursor.seek(walk.start()); more; steps++) {
                 byte[] key = cursor.key();
                 byte[] seek = walk.seek(key);

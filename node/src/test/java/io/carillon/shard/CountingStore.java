@@ -32,8 +32,8 @@ final class CountingStore implements Store {
     }
 
     @Override
-    public Cursor cursor(Space space) {
-        Cursor cursor = store.cursor(space);
+    public Cursor cursor(Space space, byte[] from, byte[] to) {
+        Cursor cursor = store.cursor(space, from, to);
         return new Cursor() {
             @Override
             public boolean seek(byte[] key) {

@@ -227,7 +227,7 @@ final class TestNode {
     List<String> rows(Space... spaces) {
         List<String> rows = new ArrayList<>();
         for (Space space : spaces) {
-            try (Cursor cursor = memory.cursor(space)) {
+            try (Cursor cursor = memory.cursor(space, new byte[0], new byte[] {-1, -1})) {
                 for (boolean more = cursor.seek(new byte[0]); more; more = cursor.next()) {
                     rows.add(space.name() + " " + HexFormat.of().formatHex(cursor.key()));
                 }

@@ -59,7 +59,7 @@ public final class StoredRows implements AutoCloseable {
     /** All rows of the space are gone. */
     public void clear(Space space) {
         try (Batch batch = store.newBatch()) {
-            try (Cursor cursor = store.cursor(space)) {
+            try (Cursor cursor = store.cursor(space, new byte[0], new byte[] {-1, -1})) {
                 for (boolean more = cursor.seek(new byte[0]); more; more = cursor.next()) {
                     batch.delete(space, cursor.key());
                 }
@@ -74,7 +74,7 @@ public final class StoredRows implements AutoCloseable {
 
     private void forEach(Visitor visitor) {
         for (Space space : spaces) {
-            try (Cursor cursor = store.cursor(space)) {
+            try (Cursor cursor = store.cursor(space, new byte[0], new byte[] {-1, -1})) {
                 for (boolean more = cursor.seek(new byte[0]); more; more = cursor.next()) {
                     visitor.visit(space.name(), cursor.key(), cursor.value());
                 }

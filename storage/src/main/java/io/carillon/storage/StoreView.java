@@ -11,6 +11,12 @@ public interface StoreView {
     /** The value of the key, or null; the caller's own copy. */
     byte @Nullable [] get(Space space, byte[] key);
 
-    /** A cursor over the space as it is now; it stands nowhere until a seek. To be closed. */
-    Cursor cursor(Space space);
+    /**
+     * A cursor over a snapshot of the keys from {@code from} (inclusive) to {@code to} (exclusive,
+     * not below {@code from}); it stands nowhere until a seek. To be closed.
+     *
+     * <p>Keep the range tight: a move steps over every tombstone up to the next live key or the
+     * bound.
+     */
+    Cursor cursor(Space space, byte[] from, byte[] to);
 }

@@ -41,6 +41,21 @@ class ThreadLoopTest {
     }
 
     @Test
+    void anUrgentTaskOvertakesABacklog() throws Exception {
+        CountDownLatch last = new CountDownLatch(1);
+        loop.execute(
+                () -> {
+                    for (int i = 0; i < 50_000; i++) {
+                        loop.execute(() -> seen.add("client"));
+                    }
+                    loop.execute(last::countDown);
+                    loop.executeUrgent(() -> seen.add("raft"));
+                });
+        assertTrue(last.await(20, TimeUnit.SECONDS));
+        assertTrue(seen.subList(0, 1_024).contains("raft"));
+    }
+
+    @Test
     void aTaskThatThrowsIsCountedAndTheLoopLivesOn() throws Exception {
         loop.execute(
                 () -> {
@@ -63,8 +78,8 @@ class ThreadLoopTest {
                                 loop.atTurnEnd(() -> seen.add("next end"));
                                 loop.atTurnEnd(last::countDown);
                             });
-                    // From inside: both wait when the turn goes on.
-                    loop.execute(() -> seen.add("task"));
+                    // An ordinary task would miss a turn that has used up its time.
+                    loop.executeUrgent(() -> seen.add("task"));
                 });
         assertTrue(last.await(10, TimeUnit.SECONDS));
         assertEquals(List.of("task", "end", "next end"), seen);

@@ -1,5 +1,6 @@
 package io.carillon.storage;
 
+import static io.carillon.storage.Cursors.wholeSpace;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -154,7 +155,7 @@ public abstract class StoreContract {
             batch.put(A, new byte[] {0x7F}, bytes("low"));
             store.write(batch);
         }
-        try (Cursor cursor = store.cursor(A)) {
+        try (Cursor cursor = wholeSpace(store, A)) {
             assertTrue(cursor.seek(new byte[0]));
             assertArrayEquals(bytes("low"), cursor.value());
             assertTrue(cursor.next());
@@ -168,7 +169,7 @@ public abstract class StoreContract {
         put(A, "b", "1");
         put(A, "d", "2");
         put(B, "c", "other space");
-        try (Cursor cursor = store.cursor(A)) {
+        try (Cursor cursor = wholeSpace(store, A)) {
             assertTrue(cursor.seek(bytes("c")));
             assertArrayEquals(bytes("d"), cursor.key());
             assertTrue(cursor.seekBack(bytes("c")));
@@ -184,11 +185,28 @@ public abstract class StoreContract {
     }
 
     @Test
+    void aCursorStaysWithinItsBounds() {
+        for (String key : List.of("a", "b", "c", "d")) {
+            put(A, "\0" + key, key);
+        }
+        try (Cursor cursor = store.cursor(A, bytes("\0b"), bytes("\0d"))) {
+            assertTrue(cursor.seek(bytes("")));
+            assertArrayEquals(bytes("b"), cursor.value());
+            assertFalse(cursor.previous());
+            assertTrue(cursor.seekBack(bytes("\0d")));
+            assertArrayEquals(bytes("c"), cursor.value());
+            assertFalse(cursor.next());
+            assertFalse(cursor.seek(bytes("\0d")));
+            assertFalse(cursor.seekBack(bytes("\0a")));
+        }
+    }
+
+    @Test
     void aCursorWalksBothWays() {
         for (String key : List.of("a", "b", "c")) {
             put(A, key, key);
         }
-        try (Cursor cursor = store.cursor(A)) {
+        try (Cursor cursor = wholeSpace(store, A)) {
             assertTrue(cursor.seekBack(bytes("z")));
             assertTrue(cursor.previous());
             assertArrayEquals(bytes("b"), cursor.key());
@@ -205,7 +223,7 @@ public abstract class StoreContract {
     @Test
     void aCursorThatStandsNowhereHasNoKey() {
         put(A, "k", "v");
-        try (Cursor cursor = store.cursor(A)) {
+        try (Cursor cursor = wholeSpace(store, A)) {
             assertThrows(NoSuchElementException.class, cursor::key);
             assertThrows(NoSuchElementException.class, cursor::next);
             assertFalse(cursor.seek(bytes("l")));
@@ -217,7 +235,7 @@ public abstract class StoreContract {
     void aCursorSeesTheMomentOfItsOpening() {
         put(A, "a", "old");
         put(A, "b", "old");
-        try (Cursor cursor = store.cursor(A)) {
+        try (Cursor cursor = wholeSpace(store, A)) {
             put(A, "a", "new");
             put(A, "c", "new");
             try (Batch batch = store.newBatch()) {
@@ -236,9 +254,9 @@ public abstract class StoreContract {
     @Test
     void closedMeansAnExceptionAndNothingWorse() {
         put(A, "k", "v");
-        Cursor left = store.cursor(A);
+        Cursor left = wholeSpace(store, A);
         assertTrue(left.seek(bytes("k")));
-        Cursor closed = store.cursor(A);
+        Cursor closed = wholeSpace(store, A);
         closed.close();
         closed.close();
         assertThrows(StorageException.class, () -> closed.seek(bytes("k")));
@@ -252,7 +270,7 @@ public abstract class StoreContract {
         left.close();
         assertThrows(StorageException.class, () -> store.write(batch));
         assertThrows(StorageException.class, () -> store.sync());
-        assertThrows(StorageException.class, () -> store.cursor(A));
+        assertThrows(StorageException.class, () -> wholeSpace(store, A));
         assertThrows(StorageException.class, () -> store.get(A, bytes("k")));
         batch.close();
     }
@@ -293,7 +311,7 @@ public abstract class StoreContract {
 
     protected static List<String> keys(Store store, Space space) {
         List<String> keys = new ArrayList<>();
-        try (Cursor cursor = store.cursor(space)) {
+        try (Cursor cursor = wholeSpace(store, space)) {
             for (boolean on = cursor.seek(new byte[0]); on; on = cursor.next()) {
                 keys.add(new String(cursor.key(), StandardCharsets.UTF_8));
             }

@@ -1,5 +1,6 @@
 package io.carillon.storage;
 
+import static io.carillon.storage.Cursors.wholeSpace;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -59,7 +60,7 @@ public final class StoreModel {
         for (Space space : spaces) {
             List<byte[]> expected = new ArrayList<>(model.get(space).keySet());
             int at = 0;
-            try (Cursor cursor = store.cursor(space)) {
+            try (Cursor cursor = wholeSpace(store, space)) {
                 for (boolean on = cursor.seek(new byte[0]); on; on = cursor.next()) {
                     assertArrayEquals(expected.get(at), cursor.key());
                     assertArrayEquals(model.get(space).get(expected.get(at)), cursor.value());
@@ -119,7 +120,7 @@ public final class StoreModel {
         Space space = spaces.get(random.nextInt(spaces.size()));
         byte[] key = key(random.nextInt(KEYS));
         TreeMap<byte[], byte[]> map = model.get(space);
-        try (Cursor cursor = store.cursor(space)) {
+        try (Cursor cursor = wholeSpace(store, space)) {
             byte[] floor = map.floorKey(key);
             assertEquals(floor != null, cursor.seekBack(key));
             if (floor != null) {

@@ -179,10 +179,11 @@ public final class DeduplicationTable {
             return;
         }
         shard.journal().flush();
-        try (Cursor cursor = shard.store().cursor(Spaces.ORIGINS)) {
+        try (Cursor cursor =
+                shard.store().cursor(Spaces.ORIGINS, from, Keys.shard(shard.number() + 1))) {
             boolean more = cursor.seek(from);
             for (int i = 0; i < ROWS_PER_TICK; i++) {
-                if (!more || !Keys.isOf(shard.number(), cursor.key())) {
+                if (!more) {
                     from = first;
                     return;
                 }

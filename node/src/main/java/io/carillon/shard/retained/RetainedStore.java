@@ -158,7 +158,8 @@ public final class RetainedStore {
     /** Called about once a second: deletes what has expired. */
     public void tick() {
         for (Topic topic :
-                shard.ownRetained().expired(shard.clock()::hasPassed, EXPIRED_PER_TICK)) {
+                shard.ownRetained()
+                        .expired(shard.now(), shard.clock()::hasPassed, EXPIRED_PER_TICK)) {
             clear(topic, Heard.NOTHING);
         }
     }

@@ -17,6 +17,9 @@ import java.util.Map;
  * turn, with a count of the chunks that refer to each.
  */
 final class Blocks {
+    /** Every so many blocks the number is stored, where the search for the last block may stop. */
+    static final int MARK_INTERVAL = 256;
+
     private static final int COUNTS_CACHED = 16_384;
 
     /** Blocks that were read last: the queues of a topic's sessions share them. */
@@ -37,7 +40,7 @@ final class Blocks {
     Blocks(int shard, StoreView store, long readBytesMax) {
         this.readBytesMax = readBytesMax;
         this.store = store;
-        this.number = Math.max(Keys.number(shard, 1), behindLast(shard));
+        this.number = behindLast(shard);
     }
 
     /** Puts a message into the open block; returns its number there, from 1. */
@@ -122,10 +125,13 @@ final class Blocks {
         return value == null ? 1 : (int) Rows.decodeNumber(value);
     }
 
+    /** A stale or missing mark, as older releases leave it, only makes the search longer. */
     private long behindLast(int shard) {
-        try (Cursor cursor = store.cursor(Spaces.MESSAGES)) {
-            boolean found = cursor.seekBack(Keys.of(Keys.behind(shard) - 1));
-            return found ? Keys.numberOf(cursor.key()) + 1 : 0;
+        byte[] mark = store.get(Spaces.COUNTERS, Keys.blockMark(shard));
+        long from = mark == null ? Keys.number(shard, 1) : Rows.decodeNumber(mark);
+        byte[] to = Keys.of(Keys.behind(shard));
+        try (Cursor cursor = store.cursor(Spaces.MESSAGES, Keys.of(from), to)) {
+            return cursor.seekBack(to) ? Keys.numberOf(cursor.key()) + 1 : from;
         }
     }
 

@@ -65,9 +65,9 @@ public final class Keys {
                 : new String(key, 10, key.length - 10, StandardCharsets.UTF_8);
     }
 
-    /** True if the key begins with that shard's number. */
-    public static boolean isOf(int shard, byte[] key) {
-        return ByteBuffer.wrap(key).getShort() == (short) shard;
+    /** The key of a shard's recent block number. */
+    static byte[] blockMark(int shard) {
+        return ByteBuffer.allocate(3).putShort((short) shard).put((byte) 1).array();
     }
 
     /** The number that a key begins with. */

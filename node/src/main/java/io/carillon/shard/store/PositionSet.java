@@ -77,6 +77,23 @@ final class PositionSet {
         return (int) sum;
     }
 
+    /** The first position at or after the given one that is not in the set. */
+    long nextAbsent(long place) {
+        Map.Entry<Long, Long> range = ends.floorEntry(place);
+        return range == null ? place : Math.max(place, range.getValue());
+    }
+
+    /** The first position after the given one at which a range begins, or the highest number. */
+    long nextRange(long place) {
+        Long next = ends.higherKey(place);
+        return next == null ? Long.MAX_VALUE : next;
+    }
+
+    /** Where the last range begins; the set is not empty. */
+    long lastRange() {
+        return ends.lastKey();
+    }
+
     /** The place behind the last one, or 0. */
     long end() {
         return ends.isEmpty() ? 0 : ends.lastEntry().getValue();

@@ -80,6 +80,21 @@ final class SessionQueue {
         return Math.max(head, beyond.end());
     }
 
+    /** The first unfinished position at or after the given one. */
+    long nextUnfinished(long seq) {
+        return beyond.nextAbsent(Math.max(seq, head));
+    }
+
+    /** The end of the run of unfinished positions that contains the given one. */
+    long unfinishedEnd(long seq) {
+        return beyond.nextRange(seq);
+    }
+
+    /** The last unfinished position before {@link #doneEnd}, or -1. */
+    long lastGap() {
+        return beyond.isEmpty() ? -1 : beyond.lastRange() - 1;
+    }
+
     boolean isDone(long seq) {
         return seq < head || beyond.contains(seq);
     }

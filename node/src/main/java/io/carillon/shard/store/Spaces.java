@@ -40,7 +40,7 @@ public final class Spaces {
      */
     public static final Space ORIGINS = new Space("origins");
 
-    /** Shard → the next session's count. */
+    /** Shard → the next session's count. Shard, 1 → a recent block number; see {@link Blocks}. */
     public static final Space COUNTERS = new Space("counters");
 
     private static final byte[] BEHIND_ALL = {-1, -1, -1};
@@ -65,7 +65,7 @@ public final class Spaces {
     }
 
     private static boolean hasRows(StoreView store, Space space) {
-        try (Cursor cursor = store.cursor(space)) {
+        try (Cursor cursor = store.cursor(space, Keys.shard(0), BEHIND_ALL)) {
             return cursor.seek(Keys.shard(0));
         }
     }

@@ -61,14 +61,10 @@ public final class StateReader {
     }
 
     private void scan(Space space, BiConsumer<byte[], byte[]> each) {
-        try (Cursor cursor = store.cursor(space)) {
-            byte[] from = Keys.of(Keys.number(shard, 0));
+        byte[] from = Keys.shard(shard);
+        try (Cursor cursor = store.cursor(space, from, Keys.shard(shard + 1))) {
             for (boolean more = cursor.seek(from); more; more = cursor.next()) {
-                byte[] key = cursor.key();
-                if (Long.compareUnsigned(Keys.numberOf(key), Keys.behind(shard)) >= 0) {
-                    return;
-                }
-                each.accept(key, cursor.value());
+                each.accept(cursor.key(), cursor.value());
             }
         }
     }

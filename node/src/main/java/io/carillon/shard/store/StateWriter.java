@@ -71,7 +71,7 @@ public final class StateWriter {
         byte[] to = Keys.of(removed.session() + 1);
         batch.delete(Spaces.SESSIONS, from);
         batch.deleteRange(Spaces.SUBSCRIPTIONS, from, to);
-        batch.deleteRange(Spaces.QUEUES, from, to);
+        // Its queue is empty by now. A range deletion there would slow all other queues' reads.
         batch.delete(Spaces.QUEUE_STATES, from);
         batch.deleteRange(Spaces.INBOUND, from, to);
     }
@@ -81,6 +81,12 @@ public final class StateWriter {
             byte[] key = Keys.of(changed.blockNumber());
             batch.put(Spaces.MESSAGES, key, ChunkRows.encode(changed.block()));
             batch.put(Spaces.REFERENCES, key, Rows.encodeNumber(changed.blockReferences()));
+            if (changed.blockNumber() % Blocks.MARK_INTERVAL == 0) {
+                batch.put(
+                        Spaces.COUNTERS,
+                        Keys.blockMark(shard),
+                        Rows.encodeNumber(changed.blockNumber()));
+            }
         }
         for (Chunk chunk : changed.queued()) {
             batch.put(

@@ -2,7 +2,6 @@ package io.carillon.shard.store;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.record.Chunk;
-import io.carillon.record.ChunkHead;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.QueueState;
 import io.carillon.record.Queued;
@@ -12,7 +11,6 @@ import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.QueuesChanged;
 import io.carillon.record.ShardRecord.Received;
 import io.carillon.session.QueueStore;
-import io.carillon.storage.Cursor;
 import io.carillon.storage.StoreView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -201,34 +199,22 @@ public final class StoredQueues implements QueueStore {
         makeReadable(queue, toSeq);
         List<Queued> found = new ArrayList<>();
         long foundBytes = 0;
-        long from = Math.max(fromSeq, queue.head());
-        try (Cursor cursor = store.cursor(Spaces.QUEUES)) {
-            boolean more = cursor.seek(Keys.of(session, chunkAt(queue, from)));
-            while (more && found.size() < entriesMax && foundBytes < bytesMax) {
-                byte[] key = cursor.key();
-                long first = Keys.placeOf(key);
-                if (Keys.numberOf(key) != session || first >= toSeq) {
+        try (ChunkCursor chunks = new ChunkCursor(store, queue, fromSeq, toSeq)) {
+            while (found.size() < entriesMax && foundBytes < bytesMax) {
+                ChunkCursor.Row row = chunks.next();
+                if (row == null
+                        || !found.isEmpty() && found.size() + row.head().count() > entriesMax) {
                     break;
                 }
-                byte[] value = cursor.value();
-                ChunkHead head = ChunkRows.decodeHead(value);
-                long end = first + head.count();
-                boolean fits = found.isEmpty() || found.size() + head.count() <= entriesMax;
-                if (!fits) {
-                    break;
-                }
-                if (end > from) {
-                    queue.reads(first, head);
-                    for (Queued queued : ChunkRows.decode(first, value, blocks::read)) {
-                        long seq = queued.seq();
-                        if (seq >= from && seq < toSeq && !queue.isDone(seq)) {
-                            found.add(queue.isReleased(seq) ? queued.release() : queued);
-                        }
+                queue.reads(row.first(), row.head());
+                for (Queued queued : ChunkRows.decode(row.first(), row.value(), blocks::read)) {
+                    long seq = queued.seq();
+                    if (seq >= fromSeq && seq < toSeq && !queue.isDone(seq)) {
+                        found.add(queue.isReleased(seq) ? queued.release() : queued);
                     }
-                    foundBytes += head.bytes();
-                    queue.boundary = end;
                 }
-                more = cursor.next();
+                foundBytes += row.head().bytes();
+                queue.boundary = row.end();
             }
         }
         return found.size() <= entriesMax ? found : found.subList(0, entriesMax);
@@ -238,18 +224,14 @@ public final class StoredQueues implements QueueStore {
     public End end(long session) {
         SessionQueue queue = of(session);
         makeReadable(queue, Long.MAX_VALUE);
-        try (Cursor cursor = store.cursor(Spaces.QUEUES)) {
-            if (!cursor.seekBack(Keys.of(session, Long.MAX_VALUE))
-                    || Keys.numberOf(cursor.key()) != session) {
-                return new End(queue.doneEnd(), 0, 0);
-            }
-            ChunkHead last = ChunkRows.decodeHead(cursor.value());
-            long end = Keys.placeOf(cursor.key()) + last.count();
-            return new End(
-                    Math.max(end, queue.doneEnd()),
-                    last.bytesBefore() + last.bytes(),
-                    queue.left(0, end));
+        ChunkCursor.Row last = ChunkCursor.last(store, queue);
+        if (last == null) {
+            return new End(queue.doneEnd(), 0, 0);
         }
+        return new End(
+                Math.max(last.end(), queue.doneEnd()),
+                last.head().bytesBefore() + last.head().bytes(),
+                queue.left(0, last.end()));
     }
 
     @Override
@@ -258,22 +240,15 @@ public final class StoredQueues implements QueueStore {
         makeReadable(queue, Long.MAX_VALUE);
         long behind = 0;
         int left = count;
-        try (Cursor cursor = store.cursor(Spaces.QUEUES)) {
-            boolean more = cursor.seek(Keys.of(session, chunkAt(queue, queue.head())));
-            while (more && left > 0) {
-                byte[] key = cursor.key();
-                if (Keys.numberOf(key) != session) {
-                    break;
-                }
-                long first = Keys.placeOf(key);
-                long end = first + ChunkRows.decodeHead(cursor.value()).count();
-                for (long seq = first; seq < end && left > 0; seq++) {
+        try (ChunkCursor chunks = new ChunkCursor(store, queue, 0, Long.MAX_VALUE)) {
+            ChunkCursor.Row row;
+            while (left > 0 && (row = chunks.next()) != null) {
+                for (long seq = row.first(); seq < row.end() && left > 0; seq++) {
                     if (!queue.isDone(seq)) {
                         behind = seq + 1;
                         left--;
                     }
                 }
-                more = cursor.next();
             }
         }
         return behind;
@@ -299,26 +274,12 @@ public final class StoredQueues implements QueueStore {
         }
     }
 
-    /** A place at or before the first of the chunk that may hold a place. */
-    private static long chunkAt(SessionQueue queue, long seq) {
-        return seq == queue.boundary ? seq : Math.max(0, seq - CHUNK_ENTRIES_MAX + 1);
-    }
-
     private void learn(SessionQueue queue, long seq) {
         makeReadable(queue, seq + 1);
-        try (Cursor cursor = store.cursor(Spaces.QUEUES)) {
-            boolean more = cursor.seek(Keys.of(queue.session, chunkAt(queue, seq)));
-            while (more && Keys.numberOf(cursor.key()) == queue.session) {
-                long first = Keys.placeOf(cursor.key());
-                if (first > seq) {
-                    return;
-                }
-                ChunkHead head = ChunkRows.decodeHead(cursor.value());
-                if (seq < first + head.count()) {
-                    queue.learn(first, head);
-                    return;
-                }
-                more = cursor.next();
+        try (ChunkCursor chunks = new ChunkCursor(store, queue, seq, seq + 1)) {
+            ChunkCursor.Row row = chunks.next();
+            if (row != null) {
+                queue.learn(row.first(), row.head());
             }
         }
     }

@@ -45,10 +45,13 @@ public final class MemoryStore implements Store {
     }
 
     @Override
-    public synchronized Cursor cursor(Space space) {
+    public synchronized Cursor cursor(Space space, byte[] from, byte[] to) {
         checkOpen();
         NavigableMap<byte[], byte[]> snapshot = map(space).snapshot();
-        return new MemoryCursor(snapshot, () -> closed, () -> release(space, snapshot));
+        return new MemoryCursor(
+                snapshot.subMap(from.clone(), true, to.clone(), false),
+                () -> closed,
+                () -> release(space, snapshot));
     }
 
     private synchronized void release(Space space, NavigableMap<byte[], byte[]> snapshot) {

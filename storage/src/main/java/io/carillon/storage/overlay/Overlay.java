@@ -54,10 +54,12 @@ public final class Overlay implements StoreView {
     }
 
     @Override
-    public Cursor cursor(Space space) {
+    public Cursor cursor(Space space, byte[] from, byte[] to) {
         Pending pending = spaces.get(space);
-        Cursor cursor = below.cursor(space);
-        return pending == null || pending.isEmpty() ? cursor : new OverlayCursor(cursor, pending);
+        Cursor cursor = below.cursor(space, from, to);
+        return pending == null || pending.isEmpty()
+                ? cursor
+                : new OverlayCursor(cursor, pending, from, to);
     }
 
     /** Makes the changes of the newest entry readable. */

@@ -4,6 +4,7 @@ import io.carillon.storage.Cursor;
 import io.carillon.storage.StorageException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ final class OverlayCursor implements Cursor {
 
     private final Cursor below;
     private final Pending pending;
+    private final NavigableMap<byte[], Pending.Point> points;
     private Map.@Nullable Entry<byte[], Pending.Point> point;
 
     /** The key that the cursor below stands on; null if it stands nowhere. */
@@ -32,9 +34,10 @@ final class OverlayCursor implements Cursor {
     private Position standing = Position.NOWHERE;
     private boolean closed;
 
-    OverlayCursor(Cursor below, Pending pending) {
+    OverlayCursor(Cursor below, Pending pending, byte[] from, byte[] to) {
         this.below = below;
         this.pending = pending;
+        this.points = pending.points().subMap(from.clone(), true, to.clone(), false);
         pending.cursorOpened();
     }
 
@@ -42,7 +45,7 @@ final class OverlayCursor implements Cursor {
     public boolean seek(byte[] key) {
         checkOpen();
         forward = true;
-        point = pending.points().ceilingEntry(key);
+        point = points.ceilingEntry(key);
         arrive(below.seek(key));
         return settle();
     }
@@ -51,7 +54,7 @@ final class OverlayCursor implements Cursor {
     public boolean seekBack(byte[] key) {
         checkOpen();
         forward = false;
-        point = pending.points().floorEntry(key);
+        point = points.floorEntry(key);
         arrive(below.seekBack(key));
         return settle();
     }
@@ -147,7 +150,7 @@ final class OverlayCursor implements Cursor {
     }
 
     private void stepPoint(byte[] from) {
-        point = forward ? pending.points().higherEntry(from) : pending.points().lowerEntry(from);
+        point = forward ? points.higherEntry(from) : points.lowerEntry(from);
     }
 
     private void stepStored() {

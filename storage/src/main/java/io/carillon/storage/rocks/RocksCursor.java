@@ -4,14 +4,22 @@ import io.carillon.storage.Cursor;
 import io.carillon.storage.StorageException;
 import java.util.NoSuchElementException;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 
 /**
  * A cursor over one column family. Its lock is there for the store's closing, which may come from
  * another thread while the cursor is in native code.
  */
 final class RocksCursor implements Cursor {
+    // The iterator points into these three, so they live as long as it does.
+    private final Slice lower;
+    private final Slice upper;
+    private final ReadOptions options;
+
     private final RocksIterator iterator;
     private final Diagnosis diagnosis;
     private final Consumer<RocksCursor> onClose;
@@ -20,8 +28,16 @@ final class RocksCursor implements Cursor {
     /** Whether it stands on a key: asked once a move, as asking crosses into native code. */
     private boolean standing;
 
-    RocksCursor(RocksIterator iterator, Diagnosis diagnosis, Consumer<RocksCursor> onClose) {
-        this.iterator = iterator;
+    RocksCursor(
+            Function<ReadOptions, RocksIterator> open,
+            byte[] from,
+            byte[] to,
+            Diagnosis diagnosis,
+            Consumer<RocksCursor> onClose) {
+        this.lower = new Slice(from, 0);
+        this.upper = new Slice(to, 0);
+        this.options = new ReadOptions().setIterateLowerBound(lower).setIterateUpperBound(upper);
+        this.iterator = open.apply(options);
         this.diagnosis = diagnosis;
         this.onClose = onClose;
     }
@@ -76,6 +92,9 @@ final class RocksCursor implements Cursor {
         if (!closed) {
             closed = true;
             iterator.close();
+            options.close();
+            lower.close();
+            upper.close();
         }
     }
 

@@ -12,7 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.slf4j.Logger;
@@ -108,12 +111,15 @@ public final class RocksStore implements Store {
     }
 
     @Override
-    public Cursor cursor(Space space) {
+    public Cursor cursor(Space space, byte[] from, byte[] to) {
         long stamp = enter();
         try {
+            ColumnFamilyHandle handle = db.handle(space);
             RocksCursor cursor =
                     new RocksCursor(
-                            db.rocks().newIterator(db.handle(space), tuning.read()),
+                            bounds -> db.rocks().newIterator(handle, bounds),
+                            from,
+                            to,
                             diagnosis,
                             cursors::remove);
             cursors.add(cursor);
@@ -252,6 +258,15 @@ public final class RocksStore implements Store {
         } finally {
             inUse.unlockRead(stamp);
         }
+    }
+
+    /** How many tombstones the calling thread steps over during the reads. For tests. */
+    long tombstonesSkipped(Runnable reads) {
+        db.rocks().setPerfLevel(PerfLevel.ENABLE_COUNT);
+        PerfContext counts = db.rocks().getPerfContext();
+        counts.reset();
+        reads.run();
+        return counts.getInternalDeleteSkippedCount();
     }
 
     private long enter() {

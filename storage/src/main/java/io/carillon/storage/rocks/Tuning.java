@@ -43,6 +43,9 @@ final class Tuning implements AutoCloseable {
     private static final long DELETION_WINDOW_ENTRIES = 4_096;
     private static final long DELETION_TRIGGER_ENTRIES = 2_048;
 
+    /** The first read after a range deletion sorts all those of the memtable again. */
+    private static final int MEMTABLE_RANGE_DELETIONS_MAX = 16_384;
+
     // Each log file names the one before and its last change, so that a missing or shortened one in
     // the middle is found. Java has no setter for it.
     private static final Properties LOG_CHAIN = new Properties();
@@ -144,6 +147,7 @@ final class Tuning implements AutoCloseable {
                         .setFilterPolicy(owned(new BloomFilter(BLOOM_BITS_PER_KEY)));
         space.setTableFormatConfig(table)
                 .setWriteBufferSize(Math.min(MEMTABLE_BYTES_MAX, settings.writeBufferBytes() / 2))
+                .setMemtableMaxRangeDeletions(MEMTABLE_RANGE_DELETIONS_MAX)
                 .setLevelCompactionDynamicLevelBytes(true)
                 // Level 0 is rewritten soon and is the write path; what stays is worth the time.
                 .setCompressionPerLevel(

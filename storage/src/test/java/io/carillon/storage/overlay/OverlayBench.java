@@ -1,5 +1,7 @@
 package io.carillon.storage.overlay;
 
+import static io.carillon.storage.Cursors.wholeSpace;
+
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
@@ -79,7 +81,7 @@ final class OverlayBench {
         long get = (cpuNanos() - start) / ROUNDS;
         start = cpuNanos();
         for (int i = 0; i < ROUNDS / 10; i++) {
-            try (Cursor cursor = view.cursor(SPACE)) {
+            try (Cursor cursor = wholeSpace(view, SPACE)) {
                 boolean on = cursor.seek(key(random.nextLong(2L * KEYS)));
                 sum += on ? cursor.value().length : 0;
             }
@@ -87,7 +89,7 @@ final class OverlayBench {
         long seek = (cpuNanos() - start) / (ROUNDS / 10);
         start = cpuNanos();
         int steps = 0;
-        try (Cursor cursor = view.cursor(SPACE)) {
+        try (Cursor cursor = wholeSpace(view, SPACE)) {
             for (boolean on = cursor.seek(key(0)); on; on = cursor.next()) {
                 sum += cursor.key().length + cursor.value().length;
                 steps++;

@@ -1,5 +1,6 @@
 package io.carillon.storage.overlay;
 
+import static io.carillon.storage.Cursors.wholeSpace;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -181,7 +182,15 @@ final class OverlayModel {
     private void openWalker() {
         if (walkers.size() < WALKERS_MAX) {
             Space space = space();
-            walkers.add(new OverlayWalker(overlay.cursor(space), new TreeMap<>(newest.of(space))));
+            byte[][] bounds = {key(), key()};
+            Arrays.sort(bounds, Arrays::compareUnsigned);
+            var expected = new TreeMap<>(newest.of(space));
+            walkers.add(
+                    random.nextBoolean()
+                            ? new OverlayWalker(wholeSpace(overlay, space), expected)
+                            : new OverlayWalker(
+                                    overlay.cursor(space, bounds[0], bounds[1]),
+                                    new TreeMap<>(expected.subMap(bounds[0], bounds[1]))));
         }
     }
 
@@ -195,7 +204,7 @@ final class OverlayModel {
 
     private void compareAll() {
         for (Space space : spaces) {
-            try (Cursor cursor = overlay.cursor(space)) {
+            try (Cursor cursor = wholeSpace(overlay, space)) {
                 boolean on = cursor.seek(new byte[0]);
                 for (var entry : newest.of(space).entrySet()) {
                     assertEquals(true, on);

@@ -1,5 +1,6 @@
 package io.carillon.storage.overlay;
 
+import static io.carillon.storage.Cursors.wholeSpace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -145,8 +146,8 @@ class OverlayTest {
     void aCursorKeepsToItsMoment() {
         write(record(batch -> put(batch, "a", "stored")));
         Changes first = append(batch -> put(batch, "b", "pending"));
-        try (Cursor cursor = overlay.cursor(A);
-                Cursor other = overlay.cursor(A)) {
+        try (Cursor cursor = wholeSpace(overlay, A);
+                Cursor other = wholeSpace(overlay, A)) {
             append(batch -> batch.deleteRange(A, bytes("a"), bytes("z")));
             assertEquals(List.of(), keys());
             write(first);
@@ -175,7 +176,7 @@ class OverlayTest {
                     batch.delete(A, bytes("e"));
                     put(batch, "f", "");
                 });
-        try (Cursor cursor = overlay.cursor(A)) {
+        try (Cursor cursor = wholeSpace(overlay, A)) {
             assertTrue(cursor.seek(bytes("bb")));
             assertEquals("pending", text(cursor.value()));
             assertTrue(cursor.previous());
@@ -195,7 +196,7 @@ class OverlayTest {
     @Test
     void aClosedCursorThrows() {
         append(batch -> put(batch, "k", "v"));
-        Cursor cursor = overlay.cursor(A);
+        Cursor cursor = wholeSpace(overlay, A);
         assertThrows(NoSuchElementException.class, cursor::key);
         assertTrue(cursor.seek(bytes("k")));
         cursor.close();
@@ -259,7 +260,7 @@ class OverlayTest {
     }
 
     private List<String> keys() {
-        try (Cursor cursor = overlay.cursor(A)) {
+        try (Cursor cursor = wholeSpace(overlay, A)) {
             return keys(cursor);
         }
     }

@@ -1,5 +1,6 @@
 package io.carillon.storage.rocks;
 
+import static io.carillon.storage.Cursors.wholeSpace;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.storage.Batch;
@@ -67,7 +68,7 @@ record DataDir(Path path) {
     /** The numbers that are in the space. */
     static List<Integer> numbers(RocksStore store, Space space) {
         List<Integer> numbers = new ArrayList<>();
-        try (Cursor cursor = store.cursor(space)) {
+        try (Cursor cursor = wholeSpace(store, space)) {
             for (boolean on = cursor.seek(new byte[0]); on; on = cursor.next()) {
                 numbers.add(Integer.valueOf(new String(cursor.key(), UTF_8)));
             }

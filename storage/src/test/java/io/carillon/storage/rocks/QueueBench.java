@@ -1,5 +1,7 @@
 package io.carillon.storage.rocks;
 
+import static io.carillon.storage.Cursors.wholeSpace;
+
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
@@ -74,7 +76,7 @@ final class QueueBench {
 
     private static long timeOfSeek(RocksStore store, byte[] key) {
         long start = System.nanoTime();
-        try (Cursor cursor = store.cursor(QUEUE)) {
+        try (Cursor cursor = wholeSpace(store, QUEUE)) {
             cursor.seek(key);
         }
         return (System.nanoTime() - start) / 1_000;

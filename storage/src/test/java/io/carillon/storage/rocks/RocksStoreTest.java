@@ -1,10 +1,13 @@
 package io.carillon.storage.rocks;
 
+import static io.carillon.storage.Cursors.wholeSpace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.storage.Batch;
+import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
 import io.carillon.storage.Store;
@@ -42,6 +45,30 @@ class RocksStoreTest extends StoreContract {
             store.close();
             store = open();
             model.compareAll(store);
+        }
+    }
+
+    @Test
+    void aCursorSkipsNoTombstonesOutsideItsBounds() {
+        try (Batch batch = store.newBatch()) {
+            for (int i = 0; i < 1_000; i++) {
+                batch.delete(A, bytes("a" + i));
+                batch.delete(A, bytes("z" + i));
+            }
+            store.write(batch);
+        }
+        assertEquals(0, tombstonesAroundM("m", "n"));
+        assertEquals(2_000, tombstonesAroundM("a", "zz"));
+    }
+
+    private long tombstonesAroundM(String from, String to) {
+        try (Cursor cursor = store.cursor(A, bytes(from), bytes(to))) {
+            return ((RocksStore) store)
+                    .tombstonesSkipped(
+                            () ->
+                                    assertFalse(
+                                            cursor.seek(bytes("m"))
+                                                    || cursor.seekBack(bytes("m"))));
         }
     }
 
@@ -139,7 +166,7 @@ class RocksStoreTest extends StoreContract {
                         () -> get(A, "k"),
                         () -> keys(A),
                         () -> store.sync(),
-                        () -> store.cursor(A)); // never closed by its opener
+                        () -> wholeSpace(store, A)); // never closed by its opener
         for (int round = 0; round < 5; round++) {
             List<Thread> threads = new ArrayList<>();
             List<Throwable> wrong = Collections.synchronizedList(new ArrayList<>());

@@ -14,7 +14,7 @@ final class DiskSnapshot {
         MemoryStore copy = new MemoryStore(spaces);
         try (Batch batch = copy.newBatch()) {
             for (Space space : spaces) {
-                try (Cursor cursor = store.cursor(space)) {
+                try (Cursor cursor = store.cursor(space, new byte[0], new byte[] {-1, -1})) {
                     for (boolean more = cursor.seek(new byte[0]); more; more = cursor.next()) {
                         batch.put(space, cursor.key(), cursor.value());
                     }

@@ -103,7 +103,7 @@ final class SimMachine implements ShardMachine<Op> {
     /** Place → operation. */
     static Map<Long, Long> state(Store store, ShardId shard) {
         Map<Long, Long> state = new TreeMap<>();
-        try (Cursor cursor = store.cursor(SPACE)) {
+        try (Cursor cursor = store.cursor(SPACE, new byte[0], new byte[] {-1, -1})) {
             boolean more = cursor.seek(key(shard, 0));
             while (more && ByteBuffer.wrap(cursor.key()).getInt() == shard.number()) {
                 state.put(

@@ -29,8 +29,9 @@ public final class StandaloneState {
 
     /** Whether the store has a shard that is or was part of a cluster. */
     public static boolean isReplicated(Store store) {
-        try (Cursor cursor = store.cursor(GroupRows.SPACE)) {
-            return cursor.seek(GroupKeys.shard(new ShardId(0)));
+        byte[] first = GroupKeys.shard(new ShardId(0));
+        try (Cursor cursor = store.cursor(GroupRows.SPACE, first, BEHIND_ALL)) {
+            return cursor.seek(first);
         }
     }
 

@@ -11,7 +11,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -27,7 +26,7 @@ public final class StateRows implements AutoCloseable {
     public StateRows(Store store, List<KeyRange> ranges) {
         this.ranges = ranges;
         for (KeyRange range : ranges) {
-            cursors.add(store.cursor(range.space()));
+            cursors.add(store.cursor(range.space(), range.from(), range.to()));
         }
         if (!ranges.isEmpty()) {
             onRow = cursors.getFirst().seek(ranges.getFirst().from());
@@ -40,13 +39,15 @@ public final class StateRows implements AutoCloseable {
         while (!isDone() && out.length() < bytes) {
             KeyRange range = ranges.get(at);
             Cursor cursor = cursors.get(at);
-            byte[] key = onRow ? cursor.key() : range.to();
-            if (Arrays.compareUnsigned(key, range.to()) >= 0) {
+            if (!onRow) {
                 nextRange();
                 continue;
             }
             byte[] space = range.space().name().getBytes(StandardCharsets.US_ASCII);
-            out.putByte(space.length).putRest(space).putSized(key).putSized(cursor.value());
+            out.putByte(space.length)
+                    .putRest(space)
+                    .putSized(cursor.key())
+                    .putSized(cursor.value());
             onRow = cursor.next();
         }
         return out.toBytes();

@@ -75,7 +75,7 @@ public record StoredGroup(
      * @throws StorageException if it is damaged
      */
     public static @Nullable StoredGroup readBefore(Store store, ShardId shard, long generation) {
-        try (Cursor cursor = store.cursor(GroupRows.SPACE)) {
+        try (Cursor cursor = cursor(store, shard)) {
             GroupKeys keys = newest(cursor, shard, generation);
             return keys == null ? null : read(store, cursor, keys);
         }
@@ -88,10 +88,15 @@ public record StoredGroup(
      * @throws StorageException if they are damaged
      */
     public static @Nullable GroupConfiguration newest(Store store, ShardId shard) {
-        try (Cursor cursor = store.cursor(GroupRows.SPACE)) {
+        try (Cursor cursor = cursor(store, shard)) {
             GroupKeys keys = newest(cursor, shard, Long.MAX_VALUE);
             return keys == null ? null : generation(store, keys);
         }
+    }
+
+    private static Cursor cursor(Store store, ShardId shard) {
+        return store.cursor(
+                GroupRows.SPACE, GroupKeys.shard(shard), GroupKeys.group(shard, Long.MAX_VALUE));
     }
 
     private static @Nullable GroupKeys newest(Cursor cursor, ShardId shard, long before) {
