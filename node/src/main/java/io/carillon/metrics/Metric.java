@@ -208,6 +208,10 @@ public enum Metric {
             GAUGE, "cluster.nodes.expected", "Nodes that the cluster is taken to have"),
     CLUSTER_MAJORITY(GAUGE, "cluster.majority", "1 while a majority of the nodes is in reach"),
     CLUSTER_READY(GAUGE, "cluster.ready", "1 while this node serves clients"),
+    CLUSTER_SLOW(
+            GAUGE,
+            "cluster.slow",
+            "1 while this node is much slower than the others and avoids leading shards"),
     CLUSTER_REFUSALS(
             COUNTER, "cluster.refusals", "Times this node refused another one or was refused"),
     SHARDS_HELD(GAUGE, "shards.held", "Shards of which this node has a replica"),

@@ -147,6 +147,11 @@ public final class Shards implements SessionOwner, RetainedSource {
                 () -> log.open(new ShardId(number), shard.loop(), shard), shard.loop());
     }
 
+    /** Runs the task once the shard has loaded its sessions, or is not led here. */
+    public void whenLoaded(int number, Runnable task) {
+        shards[number].post(_ -> task.run(), task);
+    }
+
     /** Whether queues and retained messages may grow. */
     public DiskSpace diskSpace() {
         return diskSpace;

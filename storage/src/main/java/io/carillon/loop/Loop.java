@@ -43,6 +43,16 @@ public interface Loop extends Executor {
         }
     }
 
+    /** As {@link #offer}, with the priority of {@link #executeUrgent}. */
+    default boolean offerUrgent(Runnable task) {
+        try {
+            executeUrgent(task);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
     /** Runs the task on this loop after the delay, in milliseconds. Any thread; never blocks. */
     Timer schedule(long delayMillis, Runnable task);
 

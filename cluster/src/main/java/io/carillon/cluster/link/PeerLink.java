@@ -1,7 +1,6 @@
 package io.carillon.cluster.link;
 
 import io.carillon.cluster.NodeId;
-import io.carillon.cluster.link.frame.PartFrame;
 import io.carillon.cluster.link.message.Call;
 import io.carillon.cluster.link.message.CallFailed;
 import io.carillon.cluster.link.message.Delivery;
@@ -18,9 +17,10 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends to one peer: messages of all threads in one stream, those of one thread in their order,
- * also with its calls. Nothing leaves before {@link #flush}, or the next heartbeat: who works in
- * turns flushes at their end, so that what a turn sends goes as one frame. Bodies are not copied
- * and must not change; one body may go to many peers.
+ * also with its calls; only {@link Delivery#URGENT} ones overtake. Nothing leaves before {@link
+ * #flush}, or the next heartbeat: who works in turns flushes at their end, so that what a turn
+ * sends goes as one frame. Bodies are not copied and must not change; one body may go to many
+ * peers.
  */
 @AnyThread
 public final class PeerLink {
@@ -53,6 +53,11 @@ public final class PeerLink {
         return outbox.version();
     }
 
+    /** The round-trip time of the last heartbeat that was answered; 0 before the first. */
+    public long roundTripMillis() {
+        return sender.roundTripMillis();
+    }
+
     /** Whether the next message will be taken, whatever its size and class. */
     public boolean hasRoom() {
         return outbox.hasRoom();
@@ -69,10 +74,7 @@ public final class PeerLink {
         check(body);
         return switch (delivery) {
             case LOSSY -> offerLossy(new Outgoing.Lossy(kind, body, false));
-            case URGENT ->
-                    offerLossy(
-                            new Outgoing.Lossy(
-                                    kind, body, body.length < PartFrame.Cutter.PART_BYTES));
+            case URGENT -> offerLossy(new Outgoing.Lossy(kind, body, true));
             case KEPT -> offerKept(kind, body);
         };
     }

@@ -14,13 +14,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands all leaderships of a node that stops to followers that are in sync, some at a time; waits
- * for followers that catch up, and goes on with other ones where a transfer fails. Others must know
- * before that this node is not fit to lead, so that they give it none. Once; on its loop.
+ * Hands all leaderships of a node that stops to followers that are in sync: one at a time, or
+ * several if time runs short. It waits for followers that catch up, and goes on with other ones
+ * where a transfer fails. Others must know before that this node is not fit to lead, so that they
+ * give it none. Once; on its loop.
  */
 public final class Drain {
 
@@ -30,6 +32,7 @@ public final class Drain {
     private final NodeId self;
     private final Leaders leaders;
     private final Supplier<Set<NodeId>> fit;
+    private final Predicate<NodeId> preferred;
     private final Transfers transfers;
     private final Loop loop;
     private final InstantSource clock;
@@ -50,11 +53,13 @@ public final class Drain {
      * A drain that is to be started.
      *
      * @param fit the nodes that may lead, asked for on the loop each time
+     * @param preferred those of them that are tried first
      */
     public Drain(
             NodeId self,
             Leaders leaders,
             Supplier<Set<NodeId>> fit,
+            Predicate<NodeId> preferred,
             Transfers transfers,
             Loop loop,
             InstantSource clock,
@@ -62,6 +67,7 @@ public final class Drain {
         this.self = self;
         this.leaders = leaders;
         this.fit = fit;
+        this.preferred = preferred;
         this.transfers = transfers;
         this.loop = loop;
         this.clock = clock;
@@ -88,8 +94,9 @@ public final class Drain {
             return;
         }
         List<Ownership> led = led();
+        int parallel = isBehind(led.size()) ? settings.parallelMax() : 1;
         for (Ownership each : led) {
-            if (running.size() < settings.parallelMax() && !running.containsKey(each.shard())) {
+            if (running.size() < parallel && !running.containsKey(each.shard())) {
                 tryToHandOver(each);
             }
         }
@@ -98,6 +105,12 @@ public final class Drain {
         if (late || (running.isEmpty() && hopeless)) {
             done.complete(report(led));
         }
+    }
+
+    /** The schedule spreads the transfers over half of the time; the rest is a reserve. */
+    private boolean isBehind(int left) {
+        long elapsed = clock.millis() - startMillis;
+        return 2 * elapsed * (moved.size() + left) >= settings.millisMax() * (moved.size() + 1);
     }
 
     /** What is left, the least tried first. */
@@ -137,7 +150,7 @@ public final class Drain {
         }
     }
 
-    /** Who failed least, and then leads least. */
+    /** The one that failed least, then a preferred one, then the one that leads least. */
     private @Nullable NodeId follower(Ownership shard) {
         return fit.get().stream()
                 .filter(node -> !node.equals(self) && shard.isFollowing(node))
@@ -146,6 +159,7 @@ public final class Drain {
                                         node ->
                                                 failures.getOrDefault(
                                                         new Attempt(shard.shard(), node), 0))
+                                .thenComparing(node -> !preferred.test(node))
                                 .thenComparingLong(this::load)
                                 .thenComparing(Comparator.naturalOrder()))
                 .orElse(null);

@@ -4,7 +4,7 @@ package io.carillon.cluster.ownership;
  * Bounds of a drain.
  *
  * @param millisMax after which it ends, whatever is left
- * @param parallelMax transfers at a time
+ * @param parallelMax transfers at a time once it is behind schedule
  * @param retryMillis between two looks at what is left
  */
 public record DrainSettings(long millisMax, int parallelMax, long retryMillis) {

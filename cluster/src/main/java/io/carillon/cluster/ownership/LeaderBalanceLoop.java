@@ -4,6 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
 import java.time.InstantSource;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +22,7 @@ public final class LeaderBalanceLoop {
     private final LeaderBalance balance;
     private final Leaders leaders;
     private final Supplier<Set<NodeId>> fit;
+    private final BooleanSupplier stable;
     private final Transfers transfers;
     private final Loop loop;
     private final InstantSource clock;
@@ -32,12 +34,14 @@ public final class LeaderBalanceLoop {
      *
      * @param fit the nodes that may lead, asked for on the loop each time; see {@link
      *     LeaderBalance#next}
+     * @param stable while false, leaderships move only off a node that is not fit
      */
     public LeaderBalanceLoop(
             NodeId self,
             LeaderBalance balance,
             Leaders leaders,
             Supplier<Set<NodeId>> fit,
+            BooleanSupplier stable,
             Transfers transfers,
             Loop loop,
             InstantSource clock) {
@@ -45,6 +49,7 @@ public final class LeaderBalanceLoop {
         this.balance = balance;
         this.leaders = leaders;
         this.fit = fit;
+        this.stable = stable;
         this.transfers = transfers;
         this.loop = loop;
         this.clock = clock;
@@ -69,11 +74,13 @@ public final class LeaderBalanceLoop {
     }
 
     private void transfer() {
-        Transfer next =
-                running || stopped
-                        ? null
-                        : balance.next(clock.millis(), self, leaders.all(), fit.get());
-        if (next != null) {
+        if (running || stopped) {
+            return;
+        }
+        Set<NodeId> fitNow = fit.get();
+        boolean mayMove = stable.getAsBoolean() || !fitNow.contains(self);
+        Transfer next = balance.next(clock.millis(), self, leaders.all(), fitNow);
+        if (next != null && mayMove) {
             running = true;
             transfers
                     .begin(next)

@@ -60,6 +60,22 @@ class LargeMessagesTest {
     }
 
     @Test
+    void urgentMessagesOvertakeABacklogAndAreNotDroppedForIt() {
+        SimNode n2 = node(2, Versions.OURS);
+        up();
+        assertTrue(n1.keep(2, "k"));
+        int backlog = 1;
+        while (n1.toss(2, "x".repeat(1_000))) {
+            backlog++;
+        }
+        assertTrue(n1.urge(2, "u".repeat(1_000)));
+        n1.links.flush();
+        net.settle();
+        assertEquals("u 1000", summary(n2).getFirst());
+        assertEquals(backlog + 1, summary(n2).size());
+    }
+
+    @Test
     void whatIsUrgentPassesThemAndNothingElseDoes() {
         SimNode n2 = node(2, Versions.OURS);
         PeerLink link = up();

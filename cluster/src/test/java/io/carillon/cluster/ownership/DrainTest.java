@@ -27,10 +27,36 @@ class DrainTest {
     private final Leaders leaders = new Leaders(loop, 16);
     private final Set<NodeId> fit = new HashSet<>(Set.of(Cases.node(1), Cases.node(2)));
     private final Map<Transfer, CompletableFuture<Void>> asked = new LinkedHashMap<>();
+    private final Set<NodeId> slow = new HashSet<>();
     private int mostAtOnce;
 
     @Test
-    void handsAllOverEvenlySomeAtATime() {
+    void transfersSeveralAtOnceWhenBehindSchedule() {
+        lead(5);
+        start();
+        loop.advanceMillis(900);
+        assertEquals(1, mostAtOnce);
+        loop.advanceMillis(5_000);
+        assertEquals(2, mostAtOnce);
+    }
+
+    @Test
+    void usesASlowNodeOnlyIfThereIsNoOther() {
+        lead(3);
+        slow.add(Cases.node(1));
+        start();
+        for (int i = 0; i < 2; i++) {
+            assertEquals(Cases.node(2), onlyAsked().to());
+            if (i == 1) {
+                fit.remove(Cases.node(2));
+            }
+            succeed(onlyAsked());
+        }
+        assertEquals(Cases.node(1), onlyAsked().to());
+    }
+
+    @Test
+    void handsAllOverEvenlyOneAtATime() {
         lead(6);
         CompletableFuture<DrainReport> done = start();
         while (!done.isDone()) {
@@ -40,7 +66,7 @@ class DrainTest {
         DrainReport report = done.join();
         assertTrue(report.isComplete());
         assertEquals(6, report.moved().size());
-        assertEquals(2, mostAtOnce);
+        assertEquals(1, mostAtOnce);
         Map<NodeId, Integer> counts = new HashMap<>();
         leaders.all().forEach(each -> counts.merge(each.leader(), 1, Integer::sum));
         assertEquals(Map.of(Cases.node(1), 3, Cases.node(2), 3), counts);
@@ -139,7 +165,15 @@ class DrainTest {
 
     private CompletableFuture<DrainReport> start() {
         Drain drain =
-                new Drain(SELF, leaders, () -> fit, this::begin, loop, loop.clock(), SETTINGS);
+                new Drain(
+                        SELF,
+                        leaders,
+                        () -> fit,
+                        node -> !slow.contains(node),
+                        this::begin,
+                        loop,
+                        loop.clock(),
+                        SETTINGS);
         CompletableFuture<DrainReport> done = new CompletableFuture<>();
         loop.execute(() -> drain.start().thenAccept(done::complete));
         loop.runUntilIdle();

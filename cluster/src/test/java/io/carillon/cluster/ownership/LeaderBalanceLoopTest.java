@@ -29,6 +29,28 @@ class LeaderBalanceLoopTest {
     private final List<Leaders> views = new ArrayList<>();
     private final List<LeaderBalanceLoop> rounds = new ArrayList<>();
     private int transfers;
+    private Set<NodeId> fit = ALL;
+    private boolean stable = true;
+
+    @Test
+    void anUnstableClusterIsNotBalancedButANodeCanBeDrained() {
+        views.add(new Leaders(loop, SHARDS));
+        stable = false;
+        start(0, transfer -> carryOut(transfer, 10));
+        for (int shard = 0; shard < 3; shard++) {
+            Ownership led = Cases.led(shard, 1, 0, 0, 1, 2);
+            run(() -> views.getFirst().learn(led));
+        }
+        loop.advanceMillis(60_000);
+        assertEquals(0, transfers);
+        stable = true;
+        loop.advanceMillis(60_000);
+        assertEquals(2, transfers);
+        stable = false;
+        fit = Set.of(Cases.node(1), Cases.node(2));
+        loop.advanceMillis(5_000);
+        assertEquals(3, transfers);
+    }
 
     @ParameterizedTest
     @MethodSource("io.carillon.cluster.ownership.Cases#seeds")
@@ -81,7 +103,8 @@ class LeaderBalanceLoopTest {
                         Cases.node(node),
                         new LeaderBalance(LeaderBalanceSettings.DEFAULT),
                         views.get(node),
-                        () -> ALL,
+                        () -> fit,
+                        () -> stable,
                         how,
                         loop,
                         clock);

@@ -15,6 +15,7 @@ import io.carillon.metrics.DurationTable;
 import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
+import io.carillon.node.cluster.leaders.HealthProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.ReplicaEvents;
 import io.carillon.node.cluster.messaging.RouteProtocol;
@@ -42,6 +43,7 @@ public final class ClusterMetrics {
     private volatile @Nullable Members members;
     private volatile @Nullable RouteProtocol routes;
     private volatile @Nullable ReadinessMonitor monitor;
+    private volatile @Nullable HealthProtocol health;
 
     ClusterMetrics(CoreHost host) {
         this.links = host.links();
@@ -58,6 +60,10 @@ public final class ClusterMetrics {
         routes = protocol;
     }
 
+    void health(HealthProtocol protocol) {
+        health = protocol;
+    }
+
     void looked(ReadinessMonitor look) {
         monitor = look;
     }
@@ -68,6 +74,7 @@ public final class ClusterMetrics {
                 .read(Metric.CLUSTER_NODES_EXPECTED, ofMembers(Members::size))
                 .read(Metric.CLUSTER_MAJORITY, ofMembers(each -> each.hasMajority() ? 1 : 0))
                 .read(Metric.CLUSTER_READY, this::ready)
+                .read(Metric.CLUSTER_SLOW, () -> of(health, each -> each.own().slow() ? 1 : 0))
                 .read(Metric.CLUSTER_REFUSALS, links::refusals)
                 .read(Metric.SHARDS_HELD, () -> log.replicas().size())
                 .read(Metric.SHARDS_LED, this::led)

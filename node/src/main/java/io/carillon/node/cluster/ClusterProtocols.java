@@ -13,8 +13,10 @@ import io.carillon.cluster.ownership.founding.BootstrapLoop;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.loop.Loop;
+import io.carillon.node.cluster.leaders.HealthProtocol;
 import io.carillon.node.cluster.leaders.LeadershipHandover;
 import io.carillon.node.cluster.leaders.Leaderships;
+import io.carillon.node.cluster.leaders.PacedTransfers;
 import io.carillon.node.cluster.leaders.ShardOpener;
 import io.carillon.node.cluster.lease.LeaseProtocol;
 import io.carillon.node.cluster.lease.MissedMessages;
@@ -75,6 +77,7 @@ final class ClusterProtocols {
     private final Scaling scaling;
     private final ReadinessMonitor readiness;
     private final Drain drain;
+    private final HealthProtocol health;
 
     /**
      * Registers all protocols.
@@ -142,6 +145,8 @@ final class ClusterProtocols {
                         host);
         readiness = gateByLease();
         drain = new Drain(settings, sender, readiness, scaling);
+        health = new HealthProtocol(host, members(), readiness::isReady, 100);
+        parts.metrics().health(health);
     }
 
     private void announceLeaders() {
@@ -238,12 +243,12 @@ final class ClusterProtocols {
         drain.founded(
                 new LeadershipHandover(
                         settings.self(),
+                        host,
                         leaderships.leaders(),
                         others,
                         scaling::fit,
-                        transfer -> host.log().transfer(transfer.shard(), transfer.to()),
-                        loop,
-                        host.clock()));
+                        health,
+                        new PacedTransfers(host, leaderships.leaders(), traffic.shards())));
         scaling.start(bootstrapRecord.founders());
         readiness.founded(scaling, interest);
     }

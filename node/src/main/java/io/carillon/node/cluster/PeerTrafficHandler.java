@@ -34,6 +34,7 @@ record PeerTrafficHandler(
 
     void register(PeerMessageDispatcher peerMessageDispatcher) {
         peerMessageDispatcher.on(PeerMessageType.LOG, this::frame);
+        peerMessageDispatcher.onDown(log::unreachable);
         peerMessageDispatcher.onMember(PeerMessageType.TRAFFIC, this::traffic);
         peerMessageDispatcher.onQuestion(PeerMessageType.QUESTION, (_, asked) -> question(asked));
         peerMessageDispatcher.onTooLarge(

@@ -4,13 +4,16 @@ import java.util.OptionalInt;
 
 /** The versions of the protocol that a node speaks. Two nodes use the highest that both do. */
 public record Versions(int min, int max) {
-    public static final Versions OURS = new Versions(2, 4);
+    public static final Versions OURS = new Versions(2, 5);
 
     /** From this version on large frames go in parts, so that any size is taken. */
     public static final int PARTS = 3;
 
     /** From this version on a node reads several publications in one message. */
     public static final int BATCHES = 4;
+
+    /** From this version on nodes exchange health reports. */
+    public static final int HEALTH = 5;
 
     public OptionalInt highestCommon(Versions other) {
         int common = Math.min(max, other.max);

@@ -6,8 +6,8 @@ public enum Delivery {
     LOSSY,
 
     /**
-     * Lossy, and does not wait until a large message that is under way has left: for what says that
-     * somebody is alive. A large one has no such right.
+     * Lossy, with a byte limit of its own, and sent ahead of all other classes, even between the
+     * parts of a large message. One that is itself sent in parts waits its turn.
      */
     URGENT,
 

@@ -14,9 +14,9 @@ public sealed interface Outgoing permits Outgoing.Lossy, ReliableMessage, Outgoi
     }
 
     /**
-     * @param passes whether it may overtake a large message
+     * @param urgent see {@link Delivery#URGENT}
      */
-    record Lossy(byte kind, byte[] body, boolean passes) implements Outgoing {}
+    record Lossy(byte kind, byte[] body, boolean urgent) implements Outgoing {}
 
     record Question(byte kind, byte[] body, Call call) implements Outgoing {}
 }

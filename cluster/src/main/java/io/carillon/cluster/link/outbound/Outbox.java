@@ -1,6 +1,7 @@
 package io.carillon.cluster.link.outbound;
 
 import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.PartFrame;
 import io.carillon.cluster.link.message.Outgoing;
 import io.carillon.cluster.link.message.ReliableMessage;
 import io.carillon.loop.AnyThread;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class Outbox {
     private final LinkSettings settings;
     private final Queue<Outgoing> queue = new ConcurrentLinkedQueue<>();
+    private final Queue<Outgoing> urgent = new ConcurrentLinkedQueue<>();
+    private final AtomicLong urgentBytes = new AtomicLong();
     private final AtomicLong keptBytes = new AtomicLong();
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicBoolean drainAsked = new AtomicBoolean();
@@ -45,11 +48,21 @@ public final class Outbox {
     /** False if it is not taken: the peer is down, or too much waits. */
     public boolean offerLossy(Outgoing message) {
         int cost = message.costBytes();
-        if (!up || !admit(waitingBytes, cost, settings.lossyBytesMax())) {
+        if (!up || !admit(budget(message), cost, settings.lossyBytesMax())) {
             return false;
         }
-        queue.add(message);
+        boolean overtakes =
+                isUrgent(message) && message.body().length < PartFrame.Cutter.PART_BYTES;
+        (overtakes ? urgent : queue).add(message);
         return true;
+    }
+
+    private AtomicLong budget(Outgoing message) {
+        return isUrgent(message) ? urgentBytes : waitingBytes;
+    }
+
+    private static boolean isUrgent(Outgoing message) {
+        return message instanceof Outgoing.Lossy lossy && lossy.urgent();
     }
 
     public boolean isUp() {
@@ -77,7 +90,7 @@ public final class Outbox {
     }
 
     public long waitingBytes() {
-        return waitingBytes.get();
+        return waitingBytes.get() + urgentBytes.get();
     }
 
     public boolean congested() {
@@ -86,19 +99,27 @@ public final class Outbox {
 
     /** Whether the caller should have it drained: there is something, and nobody else does. */
     public boolean asksForDrain() {
-        return !blocked && !queue.isEmpty() && drainAsked.compareAndSet(false, true);
+        return !blocked
+                && !(queue.isEmpty() && urgent.isEmpty())
+                && drainAsked.compareAndSet(false, true);
     }
 
-    /** Takes the next message out; it counts until it has {@link #left}. On the links' loop. */
+    /** Removes the next message that waits its turn. On the links' loop. */
     @Nullable Outgoing poll() {
-        return queue.poll();
+        return release(queue.poll());
     }
 
-    /** A message is sent or dropped; kept ones count until they are {@link #freed}. */
-    void left(Outgoing message) {
-        if (!(message instanceof ReliableMessage)) {
-            waitingBytes.addAndGet(-message.costBytes());
+    /** Removes the next message that overtakes the others. On the links' loop. */
+    @Nullable Outgoing pollUrgent() {
+        return release(urgent.poll());
+    }
+
+    /** Reliable messages count until they are {@link #freed}. */
+    private @Nullable Outgoing release(@Nullable Outgoing message) {
+        if (message != null && !(message instanceof ReliableMessage)) {
+            budget(message).addAndGet(-message.costBytes());
         }
+        return message;
     }
 
     /** What comes from now on is not in this drain for sure. On the links' loop. */

@@ -2,20 +2,20 @@ package io.carillon.cluster.link.outbound;
 
 import io.carillon.cluster.link.frame.FrameDamaged;
 import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.PartFrame;
 import io.carillon.cluster.link.message.CallFailed;
 import io.carillon.cluster.link.message.MessagesFrame;
 import io.carillon.cluster.link.message.Outgoing;
 import io.carillon.cluster.link.message.ReliableMessage;
 import io.carillon.cluster.link.peer.LinkCounters;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages and calls on their way to a peer, in order: kept messages that wait, then what is in the
- * {@link Outbox}. On the links' loop.
+ * Messages and calls on their way to a peer, in order: urgent ones, kept messages that wait, then
+ * what is in the {@link Outbox}. On the links' loop.
  */
 final class SendQueue {
     private final Outbox outbox;
@@ -24,8 +24,8 @@ final class SendQueue {
     private final Consumer<Outgoing> aside;
     private final RetransmitBuffer kept = new RetransmitBuffer();
 
-    /** What others have passed, before what is in the outbox. */
-    private final ArrayDeque<Outgoing> passed = new ArrayDeque<>();
+    /** The last frame was all urgent: the next starts with the rest, which must not starve. */
+    private boolean othersFirst;
 
     /**
      * @param aside told of each message that is too large for the peer and will not be sent
@@ -45,7 +45,9 @@ final class SendQueue {
     @Nullable MessagesFrame nextFrame(int bodyBytesMax) {
         long first = kept.next();
         List<Outgoing> messages = new ArrayList<>();
-        long bytes = 0;
+        long bytes =
+                othersFirst ? 0 : addUrgent(messages, 0, LinkSettings.FRAME_BYTES, bodyBytesMax);
+        othersFirst = bytes >= LinkSettings.FRAME_BYTES;
         Outgoing next;
         while (bytes < LinkSettings.FRAME_BYTES && (next = next(bodyBytesMax)) != null) {
             boolean overdue =
@@ -55,28 +57,39 @@ final class SendQueue {
                 bytes += next.costBytes();
             }
         }
+        addUrgent(messages, bytes, LinkSettings.FRAME_BYTES, bodyBytesMax);
         return messages.isEmpty() ? null : new MessagesFrame(first, messages);
     }
 
     /** A frame of what passes the large one that is under way; null if nothing does. */
-    @Nullable MessagesFrame passingFrame() {
+    @Nullable MessagesFrame passingFrame(int bodyBytesMax) {
         List<Outgoing> passing = new ArrayList<>();
+        addUrgent(passing, 0, PartFrame.Cutter.PART_BYTES, bodyBytesMax);
+        return passing.isEmpty() ? null : new MessagesFrame(kept.next(), passing);
+    }
+
+    /** Fills a frame with urgent messages, and returns its size then. */
+    private long addUrgent(List<Outgoing> frame, long frameBytes, int fullBytes, int bodyBytesMax) {
+        long bytes = frameBytes;
         Outgoing next;
-        while ((next = outbox.poll()) != null) {
-            if (next instanceof Outgoing.Lossy lossy && lossy.passes()) {
-                outbox.left(next);
-                passing.add(next);
+        while (bytes < fullBytes && (next = outbox.pollUrgent()) != null) {
+            if (next.body().length > bodyBytesMax) {
+                putAside(next, bodyBytesMax);
             } else {
-                passed.add(next);
+                frame.add(next);
+                bytes += next.costBytes();
             }
         }
-        return passing.isEmpty() ? null : new MessagesFrame(kept.next(), passing);
+        return bytes;
     }
 
     /** Nothing can be sent now: of what is in the outbox only kept messages are of use. */
     void settle() {
+        while (outbox.pollUrgent() != null) {
+            counters.droppedLossy.increment();
+        }
         Outgoing next;
-        while ((next = pollNew()) != null) {
+        while ((next = outbox.poll()) != null) {
             switch (next) {
                 case ReliableMessage message -> kept.add(message);
                 case Outgoing.Lossy _ -> counters.droppedLossy.increment();
@@ -135,15 +148,7 @@ final class SendQueue {
 
     private @Nullable Outgoing poll() {
         ReliableMessage waiting = kept.poll();
-        return waiting == null ? pollNew() : waiting;
-    }
-
-    private @Nullable Outgoing pollNew() {
-        Outgoing next = passed.isEmpty() ? outbox.poll() : passed.remove();
-        if (next != null) {
-            outbox.left(next);
-        }
-        return next;
+        return waiting == null ? outbox.poll() : waiting;
     }
 
     private void putAside(Outgoing message, int bodyBytesMax) {

@@ -71,6 +71,7 @@ public final class Sender implements OutboundConnection.Owner {
     private long saidMillis;
 
     private long saidNanos;
+    private volatile long roundTripMillis;
 
     public Sender(
             NodeId peer,
@@ -95,6 +96,11 @@ public final class Sender implements OutboundConnection.Owner {
 
     public NodeId peer() {
         return peer;
+    }
+
+    /** Of the last heartbeat that was answered. Any thread. */
+    public long roundTripMillis() {
+        return roundTripMillis;
     }
 
     /** Dials the peer there from now on; a connection that stands remains. */
@@ -167,7 +173,7 @@ public final class Sender implements OutboundConnection.Owner {
     }
 
     private void sendPassing(OutboundConnection to) {
-        MessagesFrame frame = outflow.passingFrame();
+        MessagesFrame frame = outflow.passingFrame(limit.bytesMax());
         if (frame != null) {
             count(frame);
             to.send(frame);
@@ -248,6 +254,7 @@ public final class Sender implements OutboundConnection.Owner {
         if (answer.saidMillis() == saidMillis) {
             counters.roundTrips.add(System.nanoTime() - saidNanos);
         }
+        roundTripMillis = context.pulse().nowMillis() - answer.saidMillis();
         context.pulse().agreed(peer, answer.word(), answer.saidMillis());
     }
 

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -24,14 +25,18 @@ import org.jspecify.annotations.Nullable;
  * what is for them. Any thread where not said otherwise.
  */
 final class HeldShards<R> {
-    /** Beyond so many tasks on a loop, frames for it are dropped: they will be sent again. */
-    private static final int LOOP_TASKS_MAX = 20_000;
+    /** Frames queued for one loop; further ones are dropped, and Raft sends them again. */
+    private static final long QUEUED_BYTES_MAX = 32L << 20;
+
+    private static final int FRAME_OVERHEAD_BYTES = 256;
 
     private final Voter self;
     private final ReplicaParts.Shared shared;
     private final LeaderListener listener;
     private final GenerationRegistry registry;
     private final Map<ShardId, Reconfiguration<R>> open = new ConcurrentHashMap<>();
+    private final Map<ShardId, StoredGroup> prefetched = new ConcurrentHashMap<>();
+    private final Map<Loop, AtomicLong> queuedBytes = new ConcurrentHashMap<>();
     private final LongAdder droppedFrames = new LongAdder();
 
     HeldShards(Voter self, ReplicaParts.Shared shared, LeaderListener listener) {
@@ -59,6 +64,18 @@ final class HeldShards<R> {
                 : reconfiguration.current().generation();
     }
 
+    /** See {@link RaftLog#prefetch}. */
+    CompletableFuture<Void> prefetch(ShardId shard) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    StoredGroup stored = StoredGroup.read(shared.host().store(), shard);
+                    if (stored != null && stored.generation().names(self)) {
+                        prefetched.put(shard, stored);
+                    }
+                },
+                shared.host().background());
+    }
+
     /**
      * Opens a shard, on its loop.
      *
@@ -66,7 +83,10 @@ final class HeldShards<R> {
      */
     void open(ShardId shard, Loop loop, ShardMachine<R> machine) {
         loop.assertInside();
-        StoredGroup stored = StoredGroup.read(shared.host().store(), shard);
+        StoredGroup stored = prefetched.remove(shard);
+        if (stored == null) {
+            stored = StoredGroup.read(shared.host().store(), shard);
+        }
         if (stored != null && !stored.generation().names(self)) {
             stored = null; // all that is left of it is that it was given up
         }
@@ -143,7 +163,9 @@ final class HeldShards<R> {
         if (reconfiguration == null) {
             result.completeExceptionally(
                     new IllegalStateException("this node has no replica of " + shard));
-        } else if (!reconfiguration.loop().offer(() -> task.accept(reconfiguration, result))) {
+        } else if (!reconfiguration
+                .loop()
+                .offerUrgent(() -> task.accept(reconfiguration, result))) {
             result.completeExceptionally(new IllegalStateException("the node is stopping"));
         }
         return result;
@@ -182,11 +204,33 @@ final class HeldShards<R> {
         if (reconfiguration == null) {
             droppedFrames.increment();
             registry.received(from, shard, generation, frame);
-        } else if (reconfiguration.loop().pending() > LOOP_TASKS_MAX
-                || !reconfiguration
-                        .loop()
-                        .offer(() -> reconfiguration.received(from, generation, frame))) {
+        } else if (!enqueue(
+                reconfiguration.loop(),
+                frame.length,
+                () -> reconfiguration.received(from, generation, frame))) {
             droppedFrames.increment();
+        }
+    }
+
+    /** Only other frames count against the limit, never client work. */
+    private boolean enqueue(Loop loop, int frameBytes, Runnable receive) {
+        AtomicLong queued = queuedBytes.computeIfAbsent(loop, _ -> new AtomicLong());
+        if (queued.get() >= QUEUED_BYTES_MAX) {
+            return false;
+        }
+        long cost = (long) frameBytes + FRAME_OVERHEAD_BYTES;
+        queued.addAndGet(cost);
+        return loop.offerUrgent(
+                () -> {
+                    queued.addAndGet(-cost);
+                    receive.run();
+                });
+    }
+
+    /** Urgent, to keep its place among the frames of that node. */
+    void unreachable(NodeId node) {
+        for (Reconfiguration<R> each : open.values()) {
+            each.loop().offerUrgent(() -> each.current().unreachable(node));
         }
     }
 

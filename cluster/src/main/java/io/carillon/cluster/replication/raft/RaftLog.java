@@ -70,6 +70,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     private final ReplicaParts.Shared shared;
     private final Voter self;
     private final HeldShards<R> held;
+    private volatile boolean avoidsLeadership;
 
     private RaftLog(
             RaftHost host,
@@ -104,6 +105,7 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
                                 new Bandwidth(
                                         host.clock(), settings.comparison().bytesPerSecond())),
                         new LongAdder(),
+                        () -> avoidsLeadership,
                         node.start(),
                         holdsBack);
         this.held = new HeldShards<>(self, shared, listener);
@@ -188,6 +190,14 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
     public boolean holds(ShardId shard) {
         GroupConfiguration generation = generation(shard);
         return generation != null && generation.names(self);
+    }
+
+    /**
+     * Reads a shard's stored log on the background thread, so that {@link #open} does not block the
+     * shard's loop with it. The shard must not be opened before this completes. Any thread.
+     */
+    public CompletableFuture<Void> prefetch(ShardId shard) {
+        return held.prefetch(shard);
     }
 
     /**
@@ -314,6 +324,27 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
      */
     public void tooLarge(ShardId shard) {
         held.tooLarge(shard);
+    }
+
+    /**
+     * The link to a node has broken: its shards elect a new leader unless they hear from it within
+     * two heartbeats. Any thread.
+     */
+    public void unreachable(NodeId peer) {
+        held.unreachable(peer);
+    }
+
+    /**
+     * While set, this node stands for election only after the other replicas had their turn. Any
+     * thread.
+     */
+    public void avoidLeadership(boolean avoid) {
+        avoidsLeadership = avoid;
+    }
+
+    /** Whether a shard with a replica here has recently lost a leader unplanned. Any thread. */
+    public boolean isUnstable() {
+        return held.replicas().stream().anyMatch(ShardReplica::isUnstable);
     }
 
     /** Frames that were not taken: too many waited, or the shard is not open. Any thread. */

@@ -55,6 +55,9 @@ final class TestGroup {
     /** A disk answers each so many milliseconds. */
     long syncMillis = 1;
 
+    /** How long a node stalls when it becomes the leader. */
+    long loadMillis;
+
     private final RaftSettings settings;
     private final GroupConfiguration first;
 
@@ -149,6 +152,7 @@ final class TestGroup {
         ManualLoop committer;
         RaftLog<String> log;
         boolean diskHangs;
+        long stalledUntilMillis;
         boolean up = true;
         boolean assigned;
         int committed;
@@ -231,6 +235,9 @@ final class TestGroup {
         }
 
         boolean run() {
+            if (clock.millis() < stalledUntilMillis) {
+                return false;
+            }
             boolean ran = loop.runTurn();
             while (!diskHangs && clock.millis() % syncMillis == 0 && committer.runTurn()) {
                 ran = true;
@@ -240,18 +247,19 @@ final class TestGroup {
 
         /** Appends in one turn. */
         void append(String... records) {
-            loop.execute(
-                    () -> {
-                        for (String record : records) {
-                            try {
-                                log.append(SHARD, epoch == null ? new Epoch(0, 0) : epoch, record);
-                            } catch (AppendRefused e) {
-                                events.add("refused: " + e.reason());
-                            }
-                        }
-                    });
+            loop.execute(() -> appendOnLoop(records));
             loop.runOne();
             loop.endTurn();
+        }
+
+        void appendOnLoop(String... records) {
+            for (String record : records) {
+                try {
+                    log.append(SHARD, epoch == null ? new Epoch(0, 0) : epoch, record);
+                } catch (AppendRefused e) {
+                    events.add("refused: " + e.reason());
+                }
+            }
         }
 
         /** Whether it reads the record as a leader does. */
@@ -271,6 +279,7 @@ final class TestGroup {
         public void lead(Epoch newEpoch) {
             epoch = newEpoch;
             events.add("lead");
+            stalledUntilMillis = clock.millis() + loadMillis;
         }
 
         @Override

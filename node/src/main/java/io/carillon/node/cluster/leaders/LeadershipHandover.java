@@ -8,62 +8,129 @@ import io.carillon.cluster.ownership.LeaderBalance;
 import io.carillon.cluster.ownership.LeaderBalanceLoop;
 import io.carillon.cluster.ownership.LeaderBalanceSettings;
 import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.ownership.Stability;
 import io.carillon.cluster.ownership.Transfers;
-import io.carillon.loop.Loop;
 import io.carillon.node.cluster.members.OtherMembers;
-import java.time.InstantSource;
+import io.carillon.node.cluster.messaging.CoreHost;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Gives leaderships to other nodes: some for an even load, and all before this node stops. On the
- * cluster loop.
+ * Transfers leaderships to other nodes: some for an even load, and all while this node is slow or
+ * before it stops. On the cluster loop.
  */
 public final class LeadershipHandover {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+    private static final long CHECK_MILLIS = 500;
+
+    /** One round of moving off a slow node. Not paced: its shards' clients are waiting already. */
+    private static final DrainSettings EVACUATION = new DrainSettings(3_000, 16, 100);
+
     private final NodeId self;
+    private final CoreHost host;
     private final Leaders leaders;
     private final OtherMembers others;
-    private final Transfers transfers;
-    private final Loop loop;
-    private final InstantSource clock;
+    private final Supplier<Set<NodeId>> fit;
+    private final HealthProtocol health;
+    private final Transfers paced;
+    private final Stability stability = new Stability();
     private final LeaderBalanceLoop balance;
+    private boolean stopped;
 
     /**
-     * Begins to look for an even load.
+     * Starts balancing.
      *
-     * @param fit the nodes that may lead in the long run
+     * @param fit the nodes that are neither drained nor leaving
      */
     public LeadershipHandover(
             NodeId self,
+            CoreHost host,
             Leaders leaders,
             OtherMembers others,
             Supplier<Set<NodeId>> fit,
-            Transfers transfers,
-            Loop loop,
-            InstantSource clock) {
+            HealthProtocol health,
+            Transfers paced) {
         this.self = self;
+        this.host = host;
         this.leaders = leaders;
         this.others = others;
-        this.transfers = transfers;
-        this.loop = loop;
-        this.clock = clock;
+        this.fit = fit;
+        this.health = health;
+        this.paced = paced;
         this.balance =
                 new LeaderBalanceLoop(
                         self,
                         new LeaderBalance(LeaderBalanceSettings.DEFAULT),
                         leaders,
-                        fit,
-                        transfers,
-                        loop,
-                        clock);
+                        this::eligible,
+                        this::isStable,
+                        paced,
+                        host.loop(),
+                        host.clock());
         balance.start();
+        evacuateIfSlow();
     }
 
     /** Gives everything away; the others know already that this node leaves. */
     public CompletableFuture<DrainReport> all(DrainSettings settings) {
+        stopped = true;
         balance.stop();
         others.leaves(self);
-        return new Drain(self, leaders, others::fit, transfers, loop, clock, settings).start();
+        return drain(others::fit, paced, settings);
+    }
+
+    /**
+     * This node keeps its shards while it is not ready. A drained one takes any target over none.
+     */
+    private Set<NodeId> eligible() {
+        Set<NodeId> all = fit.get();
+        Set<NodeId> healthy = new HashSet<>(all);
+        healthy.removeIf(node -> !node.equals(self) && !health.canLead(node));
+        return healthy.isEmpty() ? all : healthy;
+    }
+
+    private boolean isStable() {
+        Set<NodeId> serving = others.fit();
+        serving.removeIf(node -> !health.canLead(node));
+        return stability.check(host.monotonicMillis().getAsLong(), leaders.all(), serving)
+                && health.canLead(self)
+                && !host.log().isUnstable();
+    }
+
+    private void evacuateIfSlow() {
+        if (stopped) {
+            return;
+        }
+        if (health.own().slow()) {
+            drain(this::eligible, each -> host.log().transfer(each.shard(), each.to()), EVACUATION)
+                    .thenAccept(this::evacuated);
+        } else {
+            host.loop().schedule(CHECK_MILLIS, this::evacuateIfSlow);
+        }
+    }
+
+    private void evacuated(DrainReport report) {
+        if (!report.moved().isEmpty()) {
+            LOG.info("transferred the leadership of {} because this node is slow", report.moved());
+        }
+        host.loop().schedule(CHECK_MILLIS, this::evacuateIfSlow);
+    }
+
+    private CompletableFuture<DrainReport> drain(
+            Supplier<Set<NodeId>> targets, Transfers transfers, DrainSettings settings) {
+        return new Drain(
+                        self,
+                        leaders,
+                        targets,
+                        health::canLead,
+                        transfers,
+                        host.loop(),
+                        host.clock(),
+                        settings)
+                .start();
     }
 }

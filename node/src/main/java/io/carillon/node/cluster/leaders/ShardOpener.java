@@ -9,6 +9,7 @@ import io.carillon.loop.Loop;
 import io.carillon.shard.Shards;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +56,10 @@ public final class ShardOpener {
                 log.place(shard, first);
             }
             if ((founds || log.holds(shard)) && !early.contains(shard)) {
-                open(shard);
+                opening.add(shard);
+                watch(
+                        shard,
+                        founds ? open(shard) : log.prefetch(shard).thenCompose(_ -> open(shard)));
             }
         }
         shards.begin();
@@ -66,13 +70,16 @@ public final class ShardOpener {
         log.place(shard, generation);
         if (opening.add(shard)) {
             early.add(shard);
-            open(shard);
+            watch(shard, open(shard));
         }
     }
 
-    private void open(ShardId shard) {
-        shards.open(shard.number())
-                .whenComplete((_, _) -> loop.execute(() -> opening.remove(shard)))
+    private CompletableFuture<Void> open(ShardId shard) {
+        return shards.open(shard.number());
+    }
+
+    private void watch(ShardId shard, CompletableFuture<Void> opened) {
+        opened.whenComplete((_, _) -> loop.execute(() -> opening.remove(shard)))
                 .exceptionally(
                         failure -> {
                             LOG.error("{} can't be opened", shard, failure);

@@ -38,8 +38,14 @@ public final class PeerMessageType {
     /** Whether the node's disk is nearly full; kept. */
     static final byte DISK = 12;
 
+    /**
+     * Whether the node is ready and how responsive it is; lossy. As a request: answered once a
+     * shard is loaded there.
+     */
+    public static final byte HEALTH = 13;
+
     /** Kinds that this release knows are below. */
-    static final int COUNT = 13;
+    static final int COUNT = 14;
 
     private PeerMessageType() {}
 }

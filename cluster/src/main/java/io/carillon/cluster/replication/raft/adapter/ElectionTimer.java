@@ -1,7 +1,10 @@
 package io.carillon.cluster.replication.raft.adapter;
 
+import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.microraft.model.message.VoteRequest;
 import java.time.InstantSource;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 
 /**
  * Adds the election timing of Raft that MicroRaft lacks. Who has voted for another gives it an
@@ -10,18 +13,31 @@ import java.util.Random;
  * another term: else votes that take longer than that never count. On the shard's loop.
  */
 public final class ElectionTimer {
-    private static final int ROUNDS_MAX = 3;
+    private static final int ROUNDS_MAX = 4;
+
+    /** A leader whose link has broken times out after so many heartbeats. */
+    static final int SUSPECT_HEARTBEATS = 2;
 
     private final InstantSource clock;
     private final long timeoutMillis;
     private final Random random;
+    private final long heartbeatMillis;
+    private final ElectionBackoff backoff;
+    private final BooleanSupplier avoidsLeadership;
     private long endMillis;
     private long askedMillis;
     private int rounds;
 
-    public ElectionTimer(InstantSource clock, long timeoutMillis, Random random) {
+    public ElectionTimer(
+            InstantSource clock,
+            RaftSettings.Timing timing,
+            BooleanSupplier avoidsLeadership,
+            Random random) {
         this.clock = clock;
-        this.timeoutMillis = timeoutMillis;
+        this.timeoutMillis = timing.electionTimeoutMillis();
+        this.heartbeatMillis = timing.heartbeatMillis();
+        this.backoff = new ElectionBackoff(timeoutMillis);
+        this.avoidsLeadership = avoidsLeadership;
         this.random = random;
         this.endMillis = clock.millis();
         this.askedMillis = endMillis - 10 * timeoutMillis;
@@ -29,7 +45,35 @@ public final class ElectionTimer {
 
     /** Another is about to lead. */
     void restart() {
-        leave(1);
+        leave(backoff.factor());
+    }
+
+    /** A vote request was sent or received. Only that of a leadership transfer is not sticky. */
+    void requested(VoteRequest request) {
+        if (!request.isSticky()) {
+            backoff.transferring(request.getTerm());
+        }
+    }
+
+    /** At each heartbeat while the group has a live leader. */
+    void led(int term) {
+        backoff.led(term, clock.millis());
+        if (avoidsLeadership.getAsBoolean()) {
+            leave(1);
+        }
+    }
+
+    /** The leader is about to time out; one replica stands for election before the others. */
+    void suspect(boolean goesFirst) {
+        if (!avoidsLeadership.getAsBoolean()) {
+            endMillis =
+                    clock.millis() + (goesFirst ? 0 : (SUSPECT_HEARTBEATS + 2) * heartbeatMillis);
+        }
+    }
+
+    /** Any thread. */
+    int backoffFactor() {
+        return backoff.factor();
     }
 
     /** Others stand for election first, for so many election timeouts. */

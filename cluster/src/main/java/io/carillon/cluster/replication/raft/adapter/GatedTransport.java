@@ -74,6 +74,9 @@ public final class GatedTransport implements Transport {
         if (message instanceof PreVoteRequest && electionTimer.isRunning()) {
             return;
         }
+        if (message instanceof VoteRequest request) {
+            electionTimer.requested(request);
+        }
         if (message instanceof VoteResponse vote && vote.isGranted()) {
             electionTimer.restart();
         }

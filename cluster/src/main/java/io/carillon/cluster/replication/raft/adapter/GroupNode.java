@@ -19,6 +19,7 @@ import io.microraft.model.log.BaseLogEntry;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.VoteRequest;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,7 @@ public final class GroupNode {
 
     private final RaftNodeImpl node;
     private final LoopExecutor executor;
+    private final ScaledClock clock;
     private final long storedCommitIndex;
     private final MessageFactory messages;
     private final ElectionTimer electionTimer;
@@ -54,13 +56,16 @@ public final class GroupNode {
     private boolean mayRepeatTerms;
     private @Nullable LeaderState markedState;
     private long markedIndex;
+    private int adaptedTerm;
 
     public GroupNode(
             RaftNode.RaftNodeBuilder builder,
             LoopExecutor executor,
+            ScaledClock clock,
             MessageFactory messages,
             ElectionTimer electionTimer) {
-        this.node = (RaftNodeImpl) builder.setExecutor(executor).build();
+        this.node = (RaftNodeImpl) builder.setExecutor(executor).setClock(clock).build();
+        this.clock = clock;
         this.executor = executor;
         this.messages = messages;
         this.electionTimer = electionTimer;
@@ -103,8 +108,39 @@ public final class GroupNode {
         executor.close();
     }
 
+    /** At each heartbeat: adapts the timeouts to how stable the leadership is. */
+    public void adaptTimeouts() {
+        if (hearsLeader()) {
+            adaptedTerm = term();
+            electionTimer.led(term());
+            clock.slowDown(backoffFactor());
+        }
+    }
+
+    /** How many times longer than configured the timeouts are now. Any thread. */
+    public int backoffFactor() {
+        return electionTimer.backoffFactor();
+    }
+
+    /**
+     * Cuts the leader's timeout short. Its next heartbeat undoes that, and the pre-vote protects a
+     * leader that a quorum still hears.
+     */
+    public void suspectLeader(boolean goesFirst) {
+        long remaining =
+                TimeUnit.SECONDS.toMillis(ElectionTimer.SUSPECT_HEARTBEATS) / backoffFactor();
+        clock.advance(silenceMillisMax - remaining);
+        electionTimer.suspect(goesFirst);
+    }
+
     public void handle(RaftMessage message) {
+        if (message instanceof VoteRequest request) {
+            electionTimer.requested(request);
+        }
         executor.inline(() -> node.handle(message));
+        if (adaptedTerm != term()) {
+            adaptTimeouts(); // a new leader may stall before its first heartbeat
+        }
     }
 
     /** Whether an entry would be appended now: not while another is to be elected. */
@@ -225,14 +261,16 @@ public final class GroupNode {
         if (leader == null) {
             return Set.of();
         }
-        long now = node.getClock().millis();
+        long now = clock.millis();
+        long silenceMax =
+                silenceMillisMax / backoffFactor(); // backoff must not hide a dead follower
         Set<GroupMember> inSync = new HashSet<>();
         leader.getFollowerStates()
                 .forEach(
                         (slot, follower) -> {
                             if (follower.matchIndex() > 0
                                     && commitIndex() - follower.matchIndex() <= LAG_ENTRIES_MAX
-                                    && now - follower.responseTimestamp() < silenceMillisMax) {
+                                    && now - follower.responseTimestamp() < silenceMax) {
                                 inSync.add((GroupMember) slot);
                             }
                         });

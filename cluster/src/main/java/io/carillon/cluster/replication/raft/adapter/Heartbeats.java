@@ -42,7 +42,7 @@ public final class Heartbeats {
     private void beat(Loop loop) {
         List<Runnable> due = next.remove(loop);
         if (due != null) {
-            due.forEach(loop::execute); // each by itself: one that fails takes no other along
+            due.forEach(loop::executeUrgent); // each by itself: one that fails takes no other along
         }
     }
 }

@@ -59,7 +59,7 @@ public final class LoopExecutor implements RaftNodeExecutor {
             inline = false;
             task.run();
         } else {
-            loop.execute(() -> run(task));
+            loop.executeUrgent(() -> run(task));
         }
     }
 

@@ -6,13 +6,20 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that runs faster than another by a factor: MicroRaft counts in whole seconds. */
+/**
+ * MicroRaft's clock. It runs faster than real time, because MicroRaft counts in whole seconds.
+ * MicroRaft uses it only to time out leaders and followers, so slowing or advancing it changes
+ * these timeouts, which are otherwise fixed. On the shard's loop.
+ */
 public final class ScaledClock extends Clock {
     /** MicroRaft takes 0 for never. */
     private static final long START_MILLIS = 1_000_000;
 
     private final InstantSource source;
     private final double speed;
+    private int slowdown = 1;
+    private long baseSourceMillis;
+    private long baseMillis = START_MILLIS;
 
     public ScaledClock(InstantSource source, double speed) {
         this.source = source;
@@ -21,7 +28,26 @@ public final class ScaledClock extends Clock {
 
     @Override
     public long millis() {
-        return START_MILLIS + (long) (source.millis() * speed);
+        return at(source.millis());
+    }
+
+    private long at(long sourceMillis) {
+        return baseMillis + (long) ((sourceMillis - baseSourceMillis) * speed / slowdown);
+    }
+
+    /** From now on timeouts take so many times as long. */
+    void slowDown(int factor) {
+        if (factor != slowdown) {
+            long now = source.millis();
+            baseMillis = at(now);
+            baseSourceMillis = now;
+            slowdown = factor;
+        }
+    }
+
+    /** Jumps ahead by so many of its own milliseconds. */
+    void advance(long millis) {
+        baseMillis += millis;
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.time.InstantSource;
  * @param store of this node; has to have {@code RaftLog.SPACE}
  * @param clock goes forward evenly, whatever people do to the time of day; any thread
  * @param committer where the disk is waited for
- * @param background where states are read that are to be compared: nobody waits for it
+ * @param background for long reads: logs at startup, and states that are compared
  * @param seed of all that is random: disk ids, election timeouts
  */
 public record RaftHost(

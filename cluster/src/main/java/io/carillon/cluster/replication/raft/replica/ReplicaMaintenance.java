@@ -64,6 +64,7 @@ final class ReplicaMaintenance {
     }
 
     void tick() {
+        node.adaptTimeouts();
         node.unblockElection();
         node.reassure();
         giveAwayIfDiskIsSlow();
@@ -85,8 +86,14 @@ final class ReplicaMaintenance {
     /** The others have quicker disks, maybe; this one answers late, and may be gone altogether. */
     private void giveAwayIfDiskIsSlow() {
         long waiting = gate.waitingMillis();
-        if (waiting >= settings.timing().slowDiskMillis() && node.leads() && !isAlone) {
-            LOG.warn("{} is given away: the disk has not answered for {} ms", group, waiting);
+        if (waiting >= settings.timing().slowDiskMillis() * node.backoffFactor()
+                && node.leads()
+                && !isAlone) {
+            LOG.warn(
+                    "{}: stepping down as leader because a disk sync has been pending for {} ms;"
+                            + " check disk latency",
+                    group,
+                    waiting);
             node.stepDown();
         }
     }

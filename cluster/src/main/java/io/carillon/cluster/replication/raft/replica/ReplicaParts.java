@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
@@ -97,6 +98,7 @@ public record ReplicaParts<R>(
             Bandwidth bandwidth,
             StateDigests digests,
             LongAdder diverged,
+            BooleanSupplier avoidsLeadership,
             long start,
             boolean holdsBack) {}
 
@@ -147,7 +149,7 @@ public record ReplicaParts<R>(
 
         ElectionTimer electionTimer =
                 new ElectionTimer(
-                        clock, settings.timing().electionTimeoutMillis(), new Random(~seed));
+                        clock, settings.timing(), shared.avoidsLeadership(), new Random(~seed));
         LoopExecutor executor =
                 new LoopExecutor(loop, shared.beats(), speed, electionTimer, touched);
         GroupNode[] made = new GroupNode[1];
@@ -169,7 +171,6 @@ public record ReplicaParts<R>(
                         .setTransport(transport)
                         .setStateMachine(applier)
                         .setStore(rows)
-                        .setClock(new ScaledClock(clock, speed))
                         .setRandom(new Random(seed));
         if (stored == null) {
             builder.setLocalEndpoint(new GroupMember(ownSlot))
@@ -178,7 +179,9 @@ public record ReplicaParts<R>(
             rows.countStored(stored.entries());
             builder.setRestoredState(restored(stored, ownSlot, messages));
         }
-        GroupNode node = new GroupNode(builder, executor, messages, electionTimer);
+        GroupNode node =
+                new GroupNode(
+                        builder, executor, new ScaledClock(clock, speed), messages, electionTimer);
         made[0] = node;
 
         Appender<R> appender =

@@ -15,6 +15,7 @@ import io.carillon.cluster.replication.raft.message.Message;
 import io.carillon.cluster.replication.raft.snapshot.ConsistencyCheck;
 import io.carillon.loop.Loop;
 import io.carillon.storage.StorageException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,7 @@ public final class ShardReplica<R> {
         } catch (RuntimeException e) {
             String reason = group + " is no longer led here: a record can't be applied: " + e;
             LOG.error("{}. The record: {}", reason, record, e);
-            loop.execute(() -> resign(reason));
+            loop.executeUrgent(() -> resign(reason));
             throw new AppendRefused(AppendRefused.Reason.NOT_LEADER, reason);
         }
         touched();
@@ -175,6 +176,23 @@ public final class ShardReplica<R> {
                 take(frame.sender(), message);
             }
         }
+    }
+
+    /** The link to a node has broken. If it is the leader, the election starts early. */
+    public void unreachable(NodeId node) {
+        Voter leader = leader();
+        if (leader != null && leader.node().equals(node) && !parts.node().leads()) {
+            // Each survivor goes first for its share of the shards, so they share the loading.
+            List<Voter> survivors =
+                    generation.voters().stream().filter(each -> !each.equals(leader)).toList();
+            Voter first = survivors.get(group.shard().number() % survivors.size());
+            parts.node().suspectLeader(generation.indexOf(first) == parts.node().self().number());
+        }
+    }
+
+    /** Whether the shard has recently lost a leader unplanned. Any thread. */
+    public boolean isUnstable() {
+        return parts.node().backoffFactor() > 1;
     }
 
     /** A frame of this replica is larger than what another node takes. */
@@ -283,7 +301,7 @@ public final class ShardReplica<R> {
     private void isVoid(String why, int leaderTerm) {
         parts.diverged().increment();
         stop(group + " is filled anew on this node");
-        loop.execute(() -> milestones.isVoid(why, leaderTerm));
+        loop.executeUrgent(() -> milestones.isVoid(why, leaderTerm));
     }
 
     /** This replica, as the comparison with the others sees it. */
@@ -347,7 +365,7 @@ public final class ShardReplica<R> {
                         + " its data directory away, so that it is filled by the others";
         LOG.error("{}", reason, cause);
         halt(); // the batch may hold half of it
-        loop.execute(() -> tellStopped(reason));
+        loop.executeUrgent(() -> tellStopped(reason));
     }
 
     /** Ends all, once: nothing is sent, written or taken any more. */

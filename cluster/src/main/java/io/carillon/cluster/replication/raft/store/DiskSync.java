@@ -174,7 +174,7 @@ public final class DiskSync {
         if (loop.isInside()) {
             tasks.forEach(Runnable::run);
         } else {
-            loop.offer(() -> tasks.forEach(Runnable::run));
+            loop.offerUrgent(() -> tasks.forEach(Runnable::run));
         }
     }
 }

@@ -1,0 +1,112 @@
+package io.carillon.cluster.replication.raft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+/** Elections under overload, in simulated time. */
+class ElectionsTest {
+    private final TestGroup group = new TestGroup(3, TestGroup.settings());
+
+    @Test
+    void leadersThatStallAfterTheirElectionDoNotCauseAStorm() {
+        TestGroup.Node first = settledLeader();
+        group.loadMillis = 3_000;
+        first.up = false;
+        group.pass(60_000);
+        assertTrue(leaderships() <= 4, leaderships() + " leaderships");
+        TestGroup.Node last = group.leader();
+        last.append("a");
+        group.pass(100);
+        assertEquals(1, last.committed);
+        assertFalse(last.log.isUnstable(), "the backoff has ended");
+    }
+
+    @Test
+    void onlyAnUnplannedChangeCountsAsUnstable() {
+        TestGroup.Node first = settledLeader();
+        TestGroup.Node second = group.other(first);
+        first.log.transfer(TestGroup.SHARD, second.id);
+        assertSame(second, settledLeader());
+        assertTrue(group.nodes.stream().noneMatch(node -> node.log.isUnstable()));
+        second.up = false;
+        assertTrue(settledLeader().log.isUnstable());
+    }
+
+    @Test
+    void aBrokenLinkStartsTheElectionEarlyDespiteBackoff() {
+        for (int kills = 1; kills <= 4; kills++) {
+            TestGroup.Node leader = settledLeader();
+            leader.up = false;
+            group.nodes.forEach(node -> node.log.unreachable(leader.id));
+            group.pass(700);
+            assertEquals(1 + kills, leaderships());
+            leader.restart();
+        }
+    }
+
+    @Test
+    void aBrokenLinkDoesNotDeposeALeaderThatIsStillHeard() {
+        TestGroup.Node leader = settledLeader();
+        group.nodes.forEach(node -> node.log.unreachable(leader.id));
+        group.pass(5_000);
+        assertEquals(1, leaderships());
+    }
+
+    @Test
+    void aSlowNodeLetsOthersWin() {
+        TestGroup.Node slow = group.other(settledLeader());
+        slow.log.avoidLeadership(true);
+        for (int i = 0; i < 4; i++) {
+            TestGroup.Node leader = settledLeader();
+            leader.up = false;
+            group.leader();
+            leader.restart();
+        }
+        assertFalse(slow.events.contains("lead"));
+    }
+
+    @Test
+    void aSlowNodeLeadsIfNoOtherDoes() {
+        group.nodes.forEach(node -> node.log.avoidLeadership(true));
+        settledLeader().up = false;
+        group.pass(5_000);
+        assertEquals(2, leaderships());
+    }
+
+    @Test
+    void replicationOvertakesQueuedClientWork() {
+        TestGroup.Node leader = settledLeader();
+        leader.loop.execute(() -> leader.appendOnLoop("a"));
+        for (TestGroup.Node node : group.nodes) {
+            for (int i = 0; i < 50_000; i++) {
+                node.loop.execute(() -> {});
+            }
+        }
+        for (int millis = 0; millis < 100; millis++) {
+            for (TestGroup.Node node : group.nodes) {
+                node.loop.runOne();
+                node.loop.endTurn();
+                node.committer.runUntilIdle();
+            }
+            group.clock.advanceMillis(1);
+        }
+        assertEquals(1, leader.committed);
+        assertTrue(group.nodes.stream().allMatch(node -> node.loop.pending() > 40_000));
+    }
+
+    private TestGroup.Node settledLeader() {
+        group.pass(3_000);
+        return group.leader();
+    }
+
+    private long leaderships() {
+        return group.nodes.stream()
+                .flatMap(node -> node.events.stream())
+                .filter("lead"::equals)
+                .count();
+    }
+}
