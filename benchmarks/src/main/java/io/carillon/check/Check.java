@@ -1,9 +1,11 @@
 package io.carillon.check;
 
+import io.carillon.check.fleet.Fleet;
 import io.carillon.check.history.Event;
 import io.carillon.check.history.HistoryFile;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
+import io.carillon.check.leaders.LeaderMonitor;
 import io.carillon.check.load.Brokers;
 import io.carillon.check.load.ClientPlan;
 import io.carillon.check.load.ClientPlans;
@@ -27,6 +29,7 @@ import io.carillon.nodes.Leftovers;
 import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
 import io.carillon.nodes.Nodes.NodeSpec;
+import io.carillon.nodes.WorkFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -143,11 +146,13 @@ final class Check {
                                 brokers,
                                 file.andThen(new Progress(Check::log)),
                                 expiryMillis());
+                LeaderMonitor _ = monitorLeaders(context);
                 ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor()) {
             ResourceUsage usage = own == null ? null : new ResourceUsage(own, context);
             if (usage != null) {
                 usage.recordBaseline();
             }
+            Fleet fleet = startFleet(context, usage);
             if (sink != null) {
                 sink.open(context);
             }
@@ -167,6 +172,11 @@ final class Check {
             injectFaults(context, target);
             log("waits until all is quiet");
             long settleMillis = TimeUnit.SECONDS.toMillis(options.settleSeconds);
+            if (fleet != null) {
+                // First, so that the other clients' messages do not wait behind its backlog.
+                fleet.stopTraffic();
+                context.record(fleet.settle(settleMillis));
+            }
             if (!load.settle(settleMillis)) {
                 log("it is not quiet; these wait: " + load.waiting());
             }
@@ -177,10 +187,43 @@ final class Check {
                 sink.settle(settleMillis);
             }
             load.end();
-            if (usage != null) {
+            boolean fleetDeleted = fleet == null || delete(fleet);
+            if (usage != null && fleetDeleted) {
                 drain(context, plans, usage, settleMillis);
             }
             clock.shutdownNow();
+        }
+    }
+
+    private @Nullable LeaderMonitor monitorLeaders(LoadContext context) {
+        if (options.expectsStability()) {
+            context.record(new Event.StabilityExpected(context.nanos(), options.nodes));
+        }
+        return own == null || options.nodes == 1 ? null : new LeaderMonitor(own, context);
+    }
+
+    private @Nullable Fleet startFleet(LoadContext context, @Nullable ResourceUsage usage)
+            throws CompareException, InterruptedException {
+        if (options.fleet.devices() == 0) {
+            return null;
+        }
+        Fleet fleet = new Fleet(context, options.fleet, !options.noShared, Check::log);
+        fleet.prepare();
+        if (usage != null) {
+            usage.recordFootprintBaseline();
+        }
+        fleet.startTraffic();
+        return fleet;
+    }
+
+    /** A failure here must not cost the verdict on the run. */
+    private static boolean delete(Fleet fleet) throws InterruptedException {
+        try {
+            fleet.delete();
+            return true;
+        } catch (CompareException e) {
+            log("skipping the check for leaks: " + e.getMessage());
+            return false;
         }
     }
 
@@ -206,7 +249,7 @@ final class Check {
     private long expiryMillis() {
         return options.enabled.contains(Requirement.CLOCKS)
                 ? TimeUnit.SECONDS.toMillis(
-                        EXPIRY_SECONDS_MIN + options.seconds + 2L * options.settleSeconds)
+                        EXPIRY_SECONDS_MIN + options.seconds + 3L * options.settleSeconds)
                 : 0;
     }
 

@@ -4,6 +4,8 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER;
 
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.campaign.CampaignMain;
+import io.carillon.check.failover.FailoverMain;
+import io.carillon.check.fleet.FleetOptions;
 import io.carillon.check.judge.Judge;
 import io.carillon.check.judge.Verdict;
 import io.carillon.check.nemesis.FaultKind;
@@ -95,8 +97,15 @@ public final class CheckMain implements Callable<Integer> {
         Path home = Path.of(System.getProperty(HOME, "."));
         CommandLine single = CommandLines.create(new CheckMain(home));
         CommandLine campaign = CommandLines.create(new CampaignMain(home));
-        single.getHelpSectionMap().put(SECTION_KEY_FOOTER, _ -> "\n" + campaign.getUsageMessage());
-        CommandLine chosen = CampaignMain.handles(words) ? campaign : single;
+        CommandLine failover = CommandLines.create(new FailoverMain(home));
+        single.getHelpSectionMap()
+                .put(
+                        SECTION_KEY_FOOTER,
+                        _ -> "\n" + campaign.getUsageMessage() + "\n" + failover.getUsageMessage());
+        CommandLine chosen =
+                CampaignMain.handles(words)
+                        ? campaign
+                        : FailoverMain.handles(words) ? failover : single;
         return chosen.execute(words.toArray(String[]::new));
     }
 
@@ -115,6 +124,7 @@ public final class CheckMain implements Callable<Integer> {
             return print(Judge.of(judge));
         }
         options.validate();
+        FleetOptions.requireOpenFiles(options.fleet);
         Check check = new Check(options);
         Verdict verdict = check.run();
         report(verdict, check.history());
@@ -158,6 +168,11 @@ public final class CheckMain implements Callable<Integer> {
         settings.put("faults", faults());
         settings.put("together", options.together);
         settings.put("rate", (double) options.rate);
+        settings.put("fleet", options.fleet.devices());
+        settings.put("fleetConnected", options.fleet.connected());
+        settings.put("fleetMessages", options.fleet.messages());
+        settings.put("fleetRate", options.fleet.rate());
+        settings.put("busyMachine", options.busyMachine);
         settings.put("set", options.settings);
         settings.put("carillon", options.program.toString());
         Path other = options.otherProgram;

@@ -1,6 +1,8 @@
 package io.carillon.check;
 
 import io.carillon.bench.picture.Drawing;
+import io.carillon.check.fleet.FleetOptions;
+import io.carillon.check.fleet.FleetSize;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.nemesis.FaultKind.Requirement;
 import io.carillon.compare.CompareException;
@@ -13,11 +15,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of one run of {@code carillon-check}. An empty text means "not given". */
 final class CheckOptions {
     private static final int MQTT_PORT = 1883;
+    private static final FleetSize DEFAULT_FLEET = new FleetSize(20_000, 5_000, 200_000, 100);
 
     @Option(
             names = "--nodes",
@@ -82,6 +86,16 @@ final class CheckOptions {
             description = "per second, of all publishers together (${DEFAULT-VALUE})")
     long rate = 200;
 
+    @Mixin private final FleetOptions fleetOptions = new FleetOptions();
+
+    @Option(
+            names = "--busy-machine",
+            description = {
+                "other programs may starve the nodes, so elections and",
+                "disconnects without a fault are no violations"
+            })
+    boolean busyMachine;
+
     @Option(
             names = "--settle",
             paramLabel = "SECONDS",
@@ -127,13 +141,14 @@ final class CheckOptions {
     @Option(names = "--picture", paramLabel = "FILE", description = "draws the run, .svg or .png")
     String picture = "";
 
-    /** Empty if this program starts the nodes. Set by {@link #validate}, as are the next two. */
+    /** Empty if this program starts the nodes. Set by {@link #validate}, as are the next three. */
     final List<InetSocketAddress> brokers = new ArrayList<>();
 
     /** What the nodes get, so that it can be made to fail. */
     final Set<Requirement> enabled = EnumSet.of(Requirement.NOTHING);
 
     List<FaultKind> faults = List.of();
+    FleetSize fleet = FleetSize.NONE;
 
     /** Sets the defaults that depend on {@code home}, the folder of this distribution. */
     CheckOptions(Path home) {
@@ -151,6 +166,10 @@ final class CheckOptions {
             brokers.add(address(broker));
         }
         nodes = brokers.isEmpty() ? nodes : brokers.size();
+        // Other brokers may be in use, so they get a fleet only on request.
+        if (brokers.isEmpty() || fleetOptions.isSpecified()) {
+            fleet = fleetOptions.resolve(DEFAULT_FLEET);
+        }
         if (network) {
             enabled.add(Requirement.NETWORK);
         }
@@ -184,6 +203,14 @@ final class CheckOptions {
         require(
                 picture.isEmpty() || Drawing.canWrite(picture),
                 "--picture takes a name that ends with .svg or .png");
+    }
+
+    /** True if a fault of one node must leave the clients of the other nodes connected. */
+    boolean expectsStability() {
+        return brokers.isEmpty()
+                && nodes >= 3
+                && !busyMachine
+                && settings.stream().noneMatch(each -> each.matches("cluster\\.replicas=[12]"));
     }
 
     private List<FaultKind> parseFaults(String text) throws CompareException {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,6 +37,16 @@ final class ResourceUsage {
             before.forEach(held -> held.put(led, ofAll));
         }
         record(before, false);
+    }
+
+    /** Measures heap and disk again, after a fleet has filled caches, pools and logs. */
+    void recordFootprintBaseline() throws CompareException, InterruptedException {
+        List<Map<Resource, Long>> now = all();
+        for (int node = 0; node < now.size(); node++) {
+            now.get(node).keySet().retainAll(Set.of(Resource.HEAP_BYTES, Resource.DISK_BYTES));
+            before.get(node).putAll(now.get(node));
+        }
+        record(now, false);
     }
 
     /** Gives them that time to let go of it all, and records what they hold then. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A node at an address of its own, with its folder, whether it runs or not. */
@@ -135,7 +136,12 @@ public final class Node implements AutoCloseable {
      * @throws CompareException if it ends or takes too long; the message shows its last words
      */
     public void awaitReady() throws CompareException, InterruptedException {
-        program.await(status::isReady, LOOK_EVERY_MILLIS, "is not ready in time");
+        awaitReady(LOOK_EVERY_MILLIS);
+    }
+
+    /** The same, polling at that interval. */
+    public void awaitReady(int pollMillis) throws CompareException, InterruptedException {
+        program.await(status::isReady, pollMillis, "is not ready in time");
     }
 
     /**
@@ -165,6 +171,11 @@ public final class Node implements AutoCloseable {
     /** The sum of a metric's series, or 0 if it has none. */
     public double metric(String name) {
         return status.metric(name);
+    }
+
+    /** The series with that prefix, by name and labels; empty if the node does not respond. */
+    public Map<String, Double> series(String prefix) {
+        return status.series(prefix);
     }
 
     /** Ends it by SIGKILL; a disk that hangs does so no more, as nothing ends that waits for it. */

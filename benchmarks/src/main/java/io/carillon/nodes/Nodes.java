@@ -27,6 +27,7 @@ public final class Nodes implements AutoCloseable {
                     "mqtt.queue.maxBytes=1TiB");
 
     private final NodeSpec spec;
+    private final List<String> limits;
     private final List<Node> all = new CopyOnWriteArrayList<>();
 
     /**
@@ -41,7 +42,8 @@ public final class Nodes implements AutoCloseable {
     public record NodeSpec(
             Path program, Path folder, boolean disks, boolean clocks, List<String> settings) {}
 
-    private Nodes(NodeSpec spec) {
+    private Nodes(NodeSpec spec, List<String> limits) {
+        this.limits = limits;
         this.spec = spec;
     }
 
@@ -67,11 +69,22 @@ public final class Nodes implements AutoCloseable {
     /** A node at each of those hosts; none runs yet. */
     public static Nodes of(NodeSpec spec, List<Host> hosts)
             throws CompareException, InterruptedException {
+        return create(spec, hosts, LIMITS);
+    }
+
+    /** The same, with the broker's default limits for queues and windows. */
+    public static Nodes withDefaultLimits(NodeSpec spec, List<Host> hosts)
+            throws CompareException, InterruptedException {
+        return create(spec, hosts, List.of());
+    }
+
+    private static Nodes create(NodeSpec spec, List<Host> hosts, List<String> limits)
+            throws CompareException, InterruptedException {
         empty(spec.folder());
         if (spec.clocks()) {
             ClockTrial.run(spec.folder().resolve("clock-trial"));
         }
-        Nodes nodes = new Nodes(spec);
+        Nodes nodes = new Nodes(spec, limits);
         try {
             for (Host host : hosts) {
                 nodes.add(host, hosts);
@@ -114,7 +127,7 @@ public final class Nodes implements AutoCloseable {
 
     private Node add(Host host, List<Host> cluster) throws CompareException, InterruptedException {
         String name = "node-" + (all.size() + 1);
-        List<String> settings = new ArrayList<>(LIMITS);
+        List<String> settings = new ArrayList<>(limits);
         settings.add("node.name=" + name);
         if (cluster.size() > 1) {
             settings.addAll(inCluster(host, cluster));

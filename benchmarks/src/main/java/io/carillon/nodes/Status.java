@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,15 +33,24 @@ record Status(String hostAndPort) {
 
     /** The sum of a metric's series, or 0 if it has none. */
     double metric(String name) {
+        return series(name).entrySet().stream()
+                .filter(each -> each.getKey().equals(name) || each.getKey().startsWith(name + "{"))
+                .mapToDouble(Map.Entry::getValue)
+                .sum();
+    }
+
+    Map<String, Double> series(String prefix) {
         Answer answer = get("/metrics");
-        return answer == null
-                ? 0
-                : answer.body()
-                        .lines()
-                        .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
-                        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
-                        .mapToDouble(Double::parseDouble)
-                        .sum();
+        Map<String, Double> series = new HashMap<>();
+        if (answer != null) {
+            for (String line : answer.body().split("\n", -1)) {
+                int space = line.lastIndexOf(' ');
+                if (line.startsWith(prefix) && space > 0) {
+                    series.put(line.substring(0, space), Double.valueOf(line.substring(space + 1)));
+                }
+            }
+        }
+        return series;
     }
 
     /** What it answers, or null if it does not. */

@@ -24,7 +24,7 @@ final class CheckIT {
 
     private static final String OPTIONS =
             "--nodes 3 --seconds 100 --rate 100 --settle 120 --seed 20261122"
-                    + " --faults all --network --disks";
+                    + " --faults all --network --disks --fleet 60 --busy-machine";
 
     /** Kept if it fails: the history and the logs of the nodes are in it. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -1,11 +1,13 @@
 package io.carillon.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.cli.CommandLines;
+import io.carillon.check.fleet.FleetSize;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.compare.CompareException;
 import java.nio.file.Path;
@@ -37,6 +39,28 @@ class CheckOptionsTest {
     }
 
     @Test
+    void theFleetScalesFromItsDefaults() throws CompareException {
+        assertEquals(new FleetSize(20_000, 5_000, 200_000, 100), parse().fleet);
+        assertEquals(
+                new FleetSize(100, 25, 1_000, 7), parse("--fleet=100", "--fleet-rate=7").fleet);
+        assertEquals(FleetSize.NONE, parse("--fleet=0").fleet);
+    }
+
+    @Test
+    void otherBrokersGetAFleetOnlyOnRequest() throws CompareException {
+        assertEquals(FleetSize.NONE, parse("--brokers=127.0.0.1:1").fleet);
+        assertEquals(8, parse("--brokers=127.0.0.1:1", "--fleet=8").fleet.devices());
+    }
+
+    @Test
+    void stabilityIsExpectedOnlyOfAClusterThatToleratesAFailedNode() throws CompareException {
+        assertTrue(parse().expectsStability());
+        for (String option : List.of("--nodes=2", "--set=cluster.replicas=2", "--busy-machine")) {
+            assertFalse(parse(option).expectsStability(), option);
+        }
+    }
+
+    @Test
     void keepsEachSettingWhole() throws CompareException {
         assertEquals(List.of("a=1,2", "b=@c"), parse("--set", "a=1,2", "--set", "b=@c").settings);
     }
@@ -63,6 +87,10 @@ class CheckOptionsTest {
                 "--brokers 127.0.0.1:99999 ~ --brokers takes HOST:PORT, not '127.0.0.1:99999'",
                 "--picture run.gif ~ --picture takes a name that ends with .svg or .png",
                 "--judge history --json v.json ~ --judge goes without other options",
+                "--fleet 5 --fleet-connected 6 ~ --fleet-connected must be between 1 and 5",
+                "--fleet=-1 ~ must be 0 or more",
+                "--failover --steps kill,fire ~ unknown step 'fire'; --steps takes idle,kill,",
+                "--failover --fleet 0 ~ --failover needs --fleet-connected 3 or more",
                 "--hours=1 ~ --results takes the name of a page that ends with .md",
                 "--hours 1 --nodes 3 ~ Unknown options: '--nodes'",
                 "--table a=v.json --hours 1 ~ --table goes without --hours",

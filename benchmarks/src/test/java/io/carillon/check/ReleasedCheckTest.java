@@ -3,6 +3,7 @@ package io.carillon.check;
 import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.campaign.CampaignMain;
+import io.carillon.check.failover.FailoverMain;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
@@ -26,6 +27,10 @@ final class ReleasedCheckTest {
             // The list has these three by their name alone, too.
             facts.add(fact.replaceFirst("(--rate|--settle|--carillon): with a value", "$1"));
         }
+        facts.addAll(
+                CommandFacts.of(
+                        "carillon-check, for failover:",
+                        CommandLines.create(new FailoverMain(HOME))));
         for (FaultKind kind : FaultKind.values()) {
             facts.add("carillon-check --faults takes: " + kind.label());
         }

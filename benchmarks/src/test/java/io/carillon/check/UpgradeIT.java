@@ -19,13 +19,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("programs")
 @Execution(ExecutionMode.CONCURRENT)
 final class UpgradeIT {
-    private static final String RELEASED = "9ac8a86e";
+    private static final String RELEASED = "d6ec48ce";
     private static final Path TODAYS =
             Path.of("../node/target/carillon/bin/carillon").toAbsolutePath().normalize();
     private static final int NODES = 3;
 
     /** It ends once all nodes are upgraded; the seed draws short times between them. */
-    private static final String OPTIONS = "--nodes 3 --seconds 1 --rate 100 --settle 60 --seed 34";
+    private static final String OPTIONS =
+            "--nodes 3 --seconds 1 --rate 100 --settle 60 --seed 34 --fleet 60 --busy-machine";
 
     /** Kept if it fails: the history and the logs of the nodes are in it. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -81,8 +81,10 @@ final class PlantedBugsIT {
     void isFound(Bug bug, String promise, int nodes, String faults, String more) throws Exception {
         // What a bug has lost is waited for: not for longer than these nodes may take.
         int settle = nodes * SETTLE_SECONDS;
+        // No fleet: its setup would wait for what a bug has lost, and end without a verdict.
         String options =
-                "--nodes %d --faults %s --settle %d %s".formatted(nodes, faults, settle, more);
+                "--nodes %d --fleet 0 --busy-machine --faults %s --settle %d %s"
+                        .formatted(nodes, faults, settle, more);
         CheckProgram.requireRootFor(options);
         long began = System.nanoTime();
         CheckProgram.Ended ended = run(bug, options, 1);

@@ -99,6 +99,11 @@ public final class CampaignMain implements Callable<Integer> {
         roundOptions.addAll(List.of("--rate", Long.toString(rate)));
     }
 
+    @Option(names = "--fleet", paramLabel = "DEVICES", description = "as for a single run")
+    void setFleet(int devices) {
+        roundOptions.addAll(List.of("--fleet", Integer.toString(devices)));
+    }
+
     @Option(names = "--settle", paramLabel = "SECONDS", description = "as for a single run")
     void setSettle(int seconds) {
         roundOptions.addAll(List.of("--settle", Integer.toString(seconds)));

@@ -1,5 +1,9 @@
 package io.carillon.check.history;
 
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
 /**
  * Something that a client saw or did, or a fault. Clients are named by client id; connections and
  * messages have numbers that are unique in the run. History files hold the names of these records,
@@ -125,7 +129,50 @@ public sealed interface Event {
      */
     record FaultBegan(long nanos, int fault, String kind, String what) implements Event {}
 
+    /** The fault that just began affects only this node. Any other fault may affect all nodes. */
+    record FaultConfined(long nanos, int fault, int node) implements Event {}
+
     record FaultEnded(long nanos, int fault) implements Event {}
+
+    /** The cluster tolerates the loss of one node, and only the recorded faults disturb it. */
+    record StabilityExpected(long nanos, int nodes) implements Event {}
+
+    /** A node's metrics show it as a shard's new leader. */
+    record LeaderElected(long nanos, int shard, int node, long term) implements Event {}
+
+    /** A node has won this many elections since its previous sample. */
+    record ElectionsWon(long nanos, int node, int count) implements Event {}
+
+    /**
+     * The will of a fleet device arrived, for a connection that the device did not end itself.
+     *
+     * @param lostNanos when the connection closed; the time of arrival if it was still open
+     */
+    record DeviceWill(long nanos, String client, int node, long lostNanos) implements Event {}
+
+    /** A device published after its will had arrived, and got a PUBACK on the same connection. */
+    record DeviceOutlivedWill(long nanos, String client) implements Event {}
+
+    /**
+     * The state of the fleet after it had time to recover.
+     *
+     * @param missing reports that were acknowledged but not received
+     */
+    record FleetSettled(
+            long nanos, int sent, int unacknowledged, int missing, int offline, int lostSessions)
+            implements Event {
+        /** Empty if the fleet has fully recovered. */
+        public List<String> problems() {
+            return Stream.of(
+                            Map.entry("acknowledged messages were not received", missing),
+                            Map.entry("messages were not acknowledged", unacknowledged),
+                            Map.entry("clients did not reconnect", offline),
+                            Map.entry("sessions were lost", lostSessions))
+                    .filter(count -> count.getValue() > 0)
+                    .map(count -> count.getValue() + " " + count.getKey())
+                    .toList();
+        }
+    }
 
     /** A node did not come back, or a fault could not be inflicted: there were no more. */
     record NodeFailed(long nanos, String what) implements Event {}

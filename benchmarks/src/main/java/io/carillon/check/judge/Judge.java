@@ -41,6 +41,9 @@ public final class Judge {
         rule(AvailabilityRule::new);
         rule(DrainRule::new);
         rule(findings -> new SinkRule(messages, findings));
+        rule(FalseWillRule::new);
+        rule(ElectionRule::new);
+        rule(FleetRule::new);
     }
 
     private void rule(Function<Findings, Rule> maker) {

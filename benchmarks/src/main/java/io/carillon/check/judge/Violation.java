@@ -33,7 +33,15 @@ public record Violation(
             case Event.OfClient ofClient -> near && clients.contains(ofClient.client());
             case Event.RetainedSeen seen -> messages.contains(seen.message());
             case Event.PassedOn passed -> messages.contains(passed.message());
-            case Event.Held _, Event.SinkOpened _ -> near;
+            case Event.Held _, Event.SinkOpened _, Event.FleetSettled _ -> near;
+            case Event.DeviceWill will ->
+                    clients.contains(will.client())
+                            && will.lostNanos() >= fromNanos
+                            && will.lostNanos() <= toNanos;
+            case Event.DeviceOutlivedWill device -> near && clients.contains(device.client());
+            // They would crowd out the events of a client or a message.
+            case Event.LeaderElected _ -> near && clients.isEmpty() && messages.isEmpty();
+            case Event.ElectionsWon _, Event.FaultConfined _, Event.StabilityExpected _ -> false;
             case Event.FaultBegan _, Event.FaultEnded _, Event.NodeFailed _, Event.PhaseBegan _ ->
                     near;
         };

@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One connection to a broker, packets in and out. Belongs to its event loop. */
-final class BrokerConnection extends ByteToMessageDecoder {
+public final class BrokerConnection extends ByteToMessageDecoder {
     private final Listener owner;
     private final int number;
     private final int node;
@@ -27,7 +27,7 @@ final class BrokerConnection extends ByteToMessageDecoder {
     private long heardNanos;
 
     /** Receives the events of a connection. */
-    interface Listener {
+    public interface Listener {
         /** TCP connects; nothing has been said. */
         void opened(BrokerConnection connection);
 
@@ -45,16 +45,16 @@ final class BrokerConnection extends ByteToMessageDecoder {
         decoder.accepted(version, 0);
     }
 
-    int number() {
+    public int number() {
         return number;
     }
 
-    int node() {
+    public int node() {
         return node;
     }
 
     /** When bytes came last, or when it was opened. */
-    long heardNanos() {
+    public long heardNanos() {
         return heardNanos;
     }
 
@@ -87,7 +87,7 @@ final class BrokerConnection extends ByteToMessageDecoder {
         context.close();
     }
 
-    void send(Packet packet) {
+    public void send(Packet packet) {
         Channel to = channel;
         if (to != null && to.isActive()) {
             ByteBuf out = to.alloc().buffer();
@@ -103,13 +103,18 @@ final class BrokerConnection extends ByteToMessageDecoder {
         }
     }
 
-    boolean isOpen() {
+    /** False if TCP never connected. */
+    public boolean wasOpened() {
+        return channel != null;
+    }
+
+    public boolean isOpen() {
         Channel of = channel;
         return of != null && of.isActive();
     }
 
     /** Ends it at once; the owner hears of that. */
-    void close() {
+    public void close() {
         Channel of = channel;
         if (of != null) {
             of.close();

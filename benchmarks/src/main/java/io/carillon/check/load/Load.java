@@ -169,6 +169,6 @@ public final class Load {
     }
 
     private boolean onLoop(BooleanSupplier question) {
-        return context.loop().submit(question::getAsBoolean).syncUninterruptibly().getNow();
+        return context.onLoop(question::getAsBoolean);
     }
 }

@@ -12,6 +12,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The state that all clients of a run share: their one event loop, the brokers, counters and the
@@ -49,16 +50,21 @@ public final class LoadContext implements AutoCloseable {
         this.expiryMillis = expiryMillis;
     }
 
-    String run() {
+    public String run() {
         return run;
     }
 
-    Brokers brokers() {
+    public Brokers brokers() {
         return brokers;
     }
 
-    EventLoop loop() {
+    public EventLoop loop() {
         return loop;
+    }
+
+    /** Evaluates a query on the event loop and waits for the result. */
+    public <T> T onLoop(Supplier<T> query) {
+        return loop.submit(query::get).syncUninterruptibly().getNow();
     }
 
     /** Since the run began. Any thread. */
@@ -115,12 +121,12 @@ public final class LoadContext implements AutoCloseable {
         churning = toMove;
     }
 
-    void schedule(long millis, Runnable task) {
+    public void schedule(long millis, Runnable task) {
         loop.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 
     /** Begins to connect; the owner hears how it goes. */
-    BrokerConnection open(BrokerConnection.Listener owner, int node, MqttVersion version) {
+    public BrokerConnection open(BrokerConnection.Listener owner, int node, MqttVersion version) {
         BrokerConnection connection = new BrokerConnection(owner, ++lastConnection, node, version);
         new Bootstrap()
                 .group(loop)

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -23,6 +24,14 @@ public sealed interface Fault {
         @Override
         public String toString() {
             return "SIGSTOP of " + names(List.of(node)) + " for " + millis + " ms";
+        }
+    }
+
+    /** The node runs at a tenth of its speed for that time. */
+    record Slow(int node, long millis) implements Fault {
+        @Override
+        public String toString() {
+            return names(List.of(node)) + " at a tenth of its speed for " + millis + " ms";
         }
     }
 
@@ -180,6 +189,17 @@ public sealed interface Fault {
                 || !Collections.disjoint(touched(), other.touched());
     }
 
+    /** The only node that this fault affects; empty if it may affect several. */
+    default OptionalInt confinedTo() {
+        // These change the replicas of other nodes too.
+        boolean reconfigures =
+                this instanceof Settings || this instanceof Scale || this instanceof Grow;
+        Set<Integer> nodes = touched();
+        return nodes.size() == 1 && !reconfigures
+                ? OptionalInt.of(nodes.iterator().next())
+                : OptionalInt.empty();
+    }
+
     private boolean setsClocks() {
         return this instanceof WrongClock || this instanceof ClocksApart;
     }
@@ -189,6 +209,7 @@ public sealed interface Fault {
         return switch (this) {
             case Kill kill -> new HashSet<>(kill.nodes());
             case Pause pause -> Set.of(pause.node());
+            case Slow slow -> Set.of(slow.node());
             case Restart restart -> new HashSet<>(restart.nodes());
             case KillWhilePaused both -> Set.of(both.killed(), both.paused());
             case BadDisk disk -> Set.of(disk.node());

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * Injects faults and undoes them; a fault is over once its nodes are ready. Concurrent faults do
  * not conflict, and each has its own thread.
  */
-final class FaultInjector {
+public final class FaultInjector {
     /** A slow disk: so long it does not answer, then so long it does. */
     private static final int HANGS_MILLIS = 400;
 
@@ -19,12 +19,17 @@ final class FaultInjector {
     /** How long a process that stood still may take to notice. */
     private static final int NOTICES_MILLIS = 1_000;
 
+    /** A slow node alternates between these two. */
+    private static final int STOPPED_MILLIS = 450;
+
+    private static final int RUNNING_MILLIS = 50;
+
     private final FaultTarget target;
 
     /** Of all cuts that there are: what they lose adds up. */
     private final List<Link> lossy = new ArrayList<>();
 
-    FaultInjector(FaultTarget target) {
+    public FaultInjector(FaultTarget target) {
         this.target = target;
     }
 
@@ -33,7 +38,7 @@ final class FaultInjector {
      *
      * @throws CompareException if a node does not come back, or it can't be inflicted
      */
-    void inflict(Fault fault) throws CompareException, InterruptedException {
+    public void inflict(Fault fault) throws CompareException, InterruptedException {
         switch (fault) {
             case Fault.Kill(List<Integer> nodes, long millis) -> {
                 for (int node : nodes) {
@@ -46,6 +51,11 @@ final class FaultInjector {
                 target.pause(node);
                 sleep(millis);
                 resume(node);
+                target.awaitReady(node);
+            }
+            case Fault.Slow(int node, long millis) -> {
+                throttle(node, millis);
+                sleep(NOTICES_MILLIS);
                 target.awaitReady(node);
             }
             case Fault.Restart(List<Integer> nodes) -> {
@@ -137,6 +147,23 @@ final class FaultInjector {
                 start(List.of(node));
             }
         }
+    }
+
+    /** Runs a node at a tenth of its speed for that time. */
+    public void throttle(int node, long millis) throws CompareException, InterruptedException {
+        for (long spent = 0; spent < millis; spent += STOPPED_MILLIS + RUNNING_MILLIS) {
+            // Sending a signal takes milliseconds, which must not add to either phase.
+            long stopped = System.nanoTime();
+            target.pause(node);
+            sleepSince(stopped, STOPPED_MILLIS);
+            long resumed = System.nanoTime();
+            target.resume(node);
+            sleepSince(resumed, RUNNING_MILLIS);
+        }
+    }
+
+    private static void sleepSince(long nanos, long millis) throws InterruptedException {
+        sleep(millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos));
     }
 
     /** Until it has noticed, it says that it is ready, as it was before. */

@@ -56,7 +56,8 @@ public enum FaultKind {
             2, Requirement.CLOCKS, "the wall clocks of all nodes are minutes apart for a while"),
     SETTINGS(
             3, Requirement.NOTHING, "a node is restarted with another setting, later with its own"),
-    GROW(1, Requirement.NOTHING, "the one node there is becomes the first of three, once");
+    GROW(1, Requirement.NOTHING, "the one node there is becomes the first of three, once"),
+    SLOW(3, Requirement.NOTHING, "a node runs for only 50 ms of every 500 ms");
 
     /** A facility that the nodes need for a fault. */
     public enum Requirement {

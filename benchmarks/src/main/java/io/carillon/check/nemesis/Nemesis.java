@@ -95,6 +95,11 @@ public final class Nemesis {
         Fault fault = scheduled.fault();
         String kind = scheduled.kind().label();
         history.accept(new Event.FaultBegan(nanos.getAsLong(), number, kind, fault.toString()));
+        fault.confinedTo()
+                .ifPresent(
+                        node ->
+                                history.accept(
+                                        new Event.FaultConfined(nanos.getAsLong(), number, node)));
         injector.inflict(fault);
         history.accept(new Event.FaultEnded(nanos.getAsLong(), number));
         return number;

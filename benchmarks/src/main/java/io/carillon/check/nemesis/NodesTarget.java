@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies faults to the nodes that this program has started. */
 public final class NodesTarget implements FaultTarget {
+    /** Polling faster would take CPU time from a node that is recovering. */
+    private static final int READY_POLL_MILLIS = 100;
+
     private final Nodes nodes;
     private final @Nullable Lan lan;
     private final List<Host> spares;
@@ -72,7 +75,7 @@ public final class NodesTarget implements FaultTarget {
 
     @Override
     public void awaitReady(int node) throws CompareException, InterruptedException {
-        node(node).awaitReady();
+        node(node).awaitReady(READY_POLL_MILLIS);
     }
 
     @Override

@@ -153,6 +153,8 @@ public final class Schedule {
         return switch (kind) {
             case KILL -> new Fault.Kill(List.of(first), millis);
             case PAUSE -> new Fault.Pause(first, random.nextInt(MILLIS_MIN, PAUSE_MILLIS_MAX));
+            case SLOW ->
+                    new Fault.Slow(first, random.nextInt(DIFFERS_MILLIS_MIN, DIFFERS_MILLIS_MAX));
             case RESTART -> new Fault.Restart(List.of(first));
             case ROLLING -> new Fault.Restart(List.copyOf(all));
             case KILL_ALL -> new Fault.Kill(List.copyOf(all), millis);

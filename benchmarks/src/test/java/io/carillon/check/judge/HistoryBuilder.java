@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 
 /** Builds a history for a test. Every event comes a second after the one before. */
 final class HistoryBuilder {
@@ -99,6 +100,31 @@ final class HistoryBuilder {
 
     HistoryBuilder fault(int number) {
         return add(new Event.FaultBegan(now(), number, "kill", "kill -9 of node-1"));
+    }
+
+    HistoryBuilder at(LongFunction<Event> event) {
+        return add(event.apply(now()));
+    }
+
+    HistoryBuilder faultOf(int number, int node) {
+        return fault(number).add(new Event.FaultConfined(now(), number, node));
+    }
+
+    HistoryBuilder expectsStability(int nodes) {
+        return add(new Event.StabilityExpected(now(), nodes));
+    }
+
+    HistoryBuilder elects(int shard, int leaders) {
+        for (int i = 0; i < leaders; i++) {
+            add(new Event.LeaderElected(now(), shard, i % 2, events.size()));
+        }
+        return this;
+    }
+
+    HistoryBuilder deviceWill(int node, int lostSecondsAgo) {
+        return add(
+                new Event.DeviceWill(
+                        now(), "device", node, now() - TimeUnit.SECONDS.toNanos(lostSecondsAgo)));
     }
 
     HistoryBuilder faultEnds(int number) {

@@ -265,7 +265,7 @@ class JudgeTest {
                 history.broken("P7"));
         Verdict.Decision wills =
                 history.judged().decisions().stream()
-                        .filter(decision -> decision.promise().startsWith("P7"))
+                        .filter(decision -> decision.promise().startsWith("P7 wills"))
                         .findFirst()
                         .orElseThrow();
         assertEquals(1, wills.checked());

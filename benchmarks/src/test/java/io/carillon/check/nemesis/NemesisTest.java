@@ -7,6 +7,7 @@ import io.carillon.check.nemesis.Fault.Link;
 import io.carillon.compare.CompareException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -52,6 +53,26 @@ class NemesisTest {
                         "ready 0",
                         "ready 1"),
                 target.notes);
+    }
+
+    @Test
+    void aSlowNodeIsStoppedRepeatedlyAndRunsInTheEnd() throws Exception {
+        injector.inflict(new Fault.Slow(2, 1_000));
+        assertEquals(
+                List.of("pause 2", "resume 2", "pause 2", "resume 2", "ready 2"), target.notes);
+    }
+
+    @Test
+    void onlyAFaultOfASingleNodeIsConfined() {
+        assertEquals(OptionalInt.of(2), new Fault.Slow(2, 1).confinedTo());
+        assertEquals(OptionalInt.of(1), new Fault.Kill(List.of(1), 1).confinedTo());
+        for (Fault fault :
+                List.of(
+                        new Fault.Restart(List.of(0, 1)),
+                        new Fault.Cut("cut", List.of(), 1),
+                        new Fault.Settings(1, "cluster.replicas=1", 1))) {
+            assertEquals(OptionalInt.empty(), fault.confinedTo(), fault::toString);
+        }
     }
 
     @Test
@@ -135,7 +156,7 @@ class NemesisTest {
         assertEquals("node 2 does not come back", why.getMessage());
         assertEquals(2, nemesis.faults());
         assertEquals(2, target.count("launch"));
-        assertEquals(3, events.size(), "two began, one has ended");
+        assertEquals(5, events.size(), "two began and named their node, one has ended");
     }
 
     private void inflict(Fault fault) {

@@ -1,4 +1,4 @@
-package io.carillon.check;
+package io.carillon.nodes;
 
 import io.carillon.compare.CompareException;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** A folder that is locked for one run, until that ends in any way. */
-final class WorkFolder implements AutoCloseable {
+public final class WorkFolder implements AutoCloseable {
     private final FileChannel file;
 
     private WorkFolder(FileChannel file) {
@@ -22,7 +22,7 @@ final class WorkFolder implements AutoCloseable {
      *
      * @throws CompareException if another run has it
      */
-    static WorkFolder lock(Path folder) throws CompareException, IOException {
+    public static WorkFolder lock(Path folder) throws CompareException, IOException {
         Files.createDirectories(folder);
         FileChannel file =
                 FileChannel.open(

@@ -1,0 +1,181 @@
+package io.carillon.check.failover;
+
+import io.carillon.check.fleet.Fleet;
+import io.carillon.check.fleet.FleetSize;
+import io.carillon.check.history.Event;
+import io.carillon.check.leaders.LeaderMonitor;
+import io.carillon.check.load.Brokers;
+import io.carillon.check.load.LoadContext;
+import io.carillon.check.nemesis.Fault;
+import io.carillon.check.nemesis.FaultInjector;
+import io.carillon.check.nemesis.FaultTarget;
+import io.carillon.check.nemesis.NodesTarget;
+import io.carillon.compare.CompareException;
+import io.carillon.nodes.Node;
+import io.carillon.nodes.Nodes;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Runs the steps against a started cluster, and prints each result as soon as it is known. */
+final class FailoverRun implements AutoCloseable {
+    private static final int POLL_MILLIS = 1_000;
+
+    private interface Action {
+        void run() throws CompareException, InterruptedException;
+    }
+
+    private final Nodes nodes;
+    private final int victim;
+    private final int seconds;
+    private final int settleSeconds;
+    private final LoadContext context;
+    private final FaultTarget target;
+    private final FaultInjector injector;
+    private final Fleet fleet;
+    private final AtomicInteger willsBetweenSteps = new AtomicInteger();
+    private volatile Consumer<Event> observer = this::observeBetweenSteps;
+    private boolean passed = true;
+
+    FailoverRun(Nodes nodes, FleetSize size, int seconds, int settleSeconds) {
+        this.nodes = nodes;
+        this.victim = nodes.all().size() - 1;
+        this.seconds = seconds;
+        this.settleSeconds = settleSeconds;
+        Brokers brokers = new Brokers(nodes.all().stream().map(Node::mqtt).toList());
+        this.context = new LoadContext("failover", brokers, event -> observer.accept(event), 0);
+        this.target = new NodesTarget(nodes, null, List.of(), brokers, null);
+        this.injector = new FaultInjector(target);
+        this.fleet = new Fleet(context, size, true, FailoverRun::log);
+    }
+
+    /** Returns true if all steps stayed within their limits. */
+    boolean run(List<Step> steps) throws CompareException, InterruptedException {
+        fleet.prepare();
+        fleet.startTraffic();
+        try (LeaderMonitor _ = new LeaderMonitor(nodes, context)) {
+            for (Step step : steps) {
+                run(step);
+            }
+        } catch (CompareException e) {
+            log("FAILED: " + e.getMessage());
+            return false;
+        }
+        return passed;
+    }
+
+    private void run(Step step) throws CompareException, InterruptedException {
+        if (step != Step.KILL_ALL) {
+            fleet.rebalance();
+            awaitShareOfLeaders();
+        }
+        switch (step) {
+            case IDLE -> measure("idle", StepLimits.PLANNED, () -> {});
+            case KILL -> {
+                measure("kill", StepLimits.KILL, () -> target.kill(victim));
+                measure("return after kill", StepLimits.PLANNED, this::restart);
+            }
+            case STOP -> {
+                measure("stop", StepLimits.PLANNED, () -> target.terminate(victim));
+                measure("return after stop", StepLimits.PLANNED, this::restart);
+            }
+            case SLOW -> measure("slow", StepLimits.SLOW, this::slowDown);
+            case KILL_ALL -> measure("kill-all", StepLimits.KILL_ALL, this::killAll);
+        }
+    }
+
+    private void restart() throws CompareException, InterruptedException {
+        target.launch(victim);
+        target.awaitReady(victim);
+        log("the node is ready");
+        awaitShareOfLeaders();
+    }
+
+    private void slowDown() throws CompareException, InterruptedException {
+        injector.throttle(
+                victim, TimeUnit.SECONDS.toMillis((long) StepLimits.SLOW.graceSeconds() + seconds));
+        // Waits at full speed would dilute the percentile.
+        fleet.stopMeasuring();
+        target.awaitReady(victim);
+    }
+
+    private void killAll() throws CompareException, InterruptedException {
+        injector.inflict(new Fault.Kill(IntStream.rangeClosed(0, victim).boxed().toList(), 0));
+        log("all nodes are ready");
+    }
+
+    /** The failure of a node that leads no shard would prove little. */
+    private void awaitShareOfLeaders() throws InterruptedException {
+        int share =
+                (int) nodes.all().getFirst().metric("carillon_shards_held") / nodes.all().size();
+        long deadline = context.nanos() + TimeUnit.SECONDS.toNanos(settleSeconds);
+        while (shardsLed() < share) {
+            if (context.nanos() > deadline) {
+                log("warning: leaders are still unbalanced after " + settleSeconds + " s");
+                return;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    private int shardsLed() {
+        return (int) nodes.all().get(victim).metric("carillon_shards_led");
+    }
+
+    private void observeBetweenSteps(Event event) {
+        if (event instanceof Event.DeviceWill) {
+            willsBetweenSteps.incrementAndGet();
+        }
+    }
+
+    /** Keeps earlier waits and elections out of the next step's figures. */
+    private void awaitQuiet(String next) throws InterruptedException {
+        for (String problem : fleet.settle(TimeUnit.SECONDS.toMillis(settleSeconds)).problems()) {
+            log("FAILED before " + next + ": " + problem);
+            passed = false;
+        }
+        TimeUnit.MILLISECONDS.sleep(2L * POLL_MILLIS);
+        int wills = willsBetweenSteps.getAndSet(0);
+        if (wills > 0) {
+            log("warning: %d wills arrived outside any step, before %s".formatted(wills, next));
+        }
+    }
+
+    private void measure(String name, StepLimits limits, Action action)
+            throws CompareException, InterruptedException {
+        awaitQuiet(name);
+        log("%s begins; node-%d leads %d shards".formatted(name, victim + 1, shardsLed()));
+        long began = context.nanos();
+        StepResult result = new StepResult(limits, victim, began);
+        observer = result;
+        int survivors = fleet.startMeasuring(victim, result.impact());
+        action.run();
+        TimeUnit.NANOSECONDS.sleep(began + TimeUnit.SECONDS.toNanos(seconds) - context.nanos());
+        Event.FleetSettled settled = fleet.settle(TimeUnit.SECONDS.toMillis(settleSeconds));
+        fleet.stopMeasuring();
+        observer = this::observeBetweenSteps;
+
+        List<String> violations = result.violations(settled);
+        passed &= violations.isEmpty();
+        log(
+                name
+                        + (violations.isEmpty()
+                                ? " passed"
+                                : " FAILED: " + String.join("; ", violations)));
+        result.figures(survivors, settled).forEach(line -> System.out.println("    " + line));
+    }
+
+    /** With the time of day, to find the moment in the nodes' logs. */
+    private static void log(String line) {
+        System.out.printf("%tT.%<tL %s%n", LocalTime.now(ZoneOffset.UTC), line);
+    }
+
+    @Override
+    public void close() {
+        context.close();
+    }
+}

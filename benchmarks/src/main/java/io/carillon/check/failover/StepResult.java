@@ -1,0 +1,117 @@
+package io.carillon.check.failover;
+
+import io.carillon.check.fleet.ClientImpact;
+import io.carillon.check.history.Event;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Collects the events of one step, and compares them with its limits. Thread-safe. */
+final class StepResult implements Consumer<Event> {
+    private final StepLimits limits;
+    private final int victim;
+    private final long beganNanos;
+    private final ClientImpact impact;
+    private final Map<Integer, Integer> leadersByShard = new TreeMap<>();
+    private final Set<String> falseWills = new HashSet<>();
+    private int wills;
+    private int elections;
+
+    StepResult(StepLimits limits, int victim, long beganNanos) {
+        this.limits = limits;
+        this.victim = victim;
+        this.beganNanos = beganNanos;
+        this.impact =
+                new ClientImpact(beganNanos + TimeUnit.SECONDS.toNanos(limits.graceSeconds()));
+    }
+
+    ClientImpact impact() {
+        return impact;
+    }
+
+    @Override
+    public synchronized void accept(Event event) {
+        switch (event) {
+            case Event.LeaderElected leader ->
+                    leadersByShard.merge(leader.shard(), 1, Integer::sum);
+            case Event.ElectionsWon won -> elections += won.count();
+            case Event.DeviceWill will -> {
+                wills++;
+                if (limits.hasSurvivors()
+                        && will.node() != victim
+                        && will.lostNanos() >= beganNanos) {
+                    falseWills.add(will.client());
+                }
+            }
+            case Event.DeviceOutlivedWill device -> falseWills.add(device.client());
+            default -> {}
+        }
+    }
+
+    /** A lower bound: leaders between two samples show only in the total of elections. */
+    private int mostLeaders() {
+        return leadersByShard.isEmpty()
+                ? 0
+                : Math.max(
+                        Collections.max(leadersByShard.values()),
+                        Math.ceilDiv(elections, leadersByShard.size()));
+    }
+
+    private int disconnects() {
+        return impact.disconnects().values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    synchronized List<String> violations(Event.FleetSettled fleet) {
+        List<String> violations = new ArrayList<>(fleet.problems());
+        if (limits.hasSurvivors() && disconnects() > 0) {
+            violations.add("clients of surviving nodes were disconnected");
+        }
+        if (impact.longestWaitMillis() > limits.waitMillis()) {
+            violations.add("a PUBACK took over " + limits.waitMillis() + " ms");
+        }
+        if (impact.p99Millis() > limits.p99Millis()) {
+            violations.add("p99 is over " + limits.p99Millis() + " ms");
+        }
+        if (mostLeaders() > limits.leaders()) {
+            violations.add("a shard had more than " + limits.leaders() + " leaders in turn");
+        }
+        if (!falseWills.isEmpty()) {
+            violations.add("false wills were published");
+        }
+        return violations;
+    }
+
+    synchronized List<String> figures(int survivors, Event.FleetSettled fleet) {
+        List<String> lines = new ArrayList<>();
+        if (limits.hasSurvivors()) {
+            lines.add(
+                    "disconnects at surviving nodes: %d among %d clients %s"
+                            .formatted(
+                                    disconnects(),
+                                    survivors,
+                                    disconnects() == 0 ? "" : impact.disconnects())
+                            .strip());
+            lines.add(
+                    "PUBACK wait there: longest %d ms, p99 %d ms from second %d, %d rejected"
+                            .formatted(
+                                    impact.longestWaitMillis(),
+                                    impact.p99Millis(),
+                                    limits.graceSeconds(),
+                                    impact.rejections()));
+        }
+        lines.add(
+                "leaders in turn: %d; by shard %s; %d elections won"
+                        .formatted(mostLeaders(), leadersByShard, elections));
+        lines.add("false wills: %d of %d wills".formatted(falseWills.size(), wills));
+        lines.add(
+                "acknowledged but not received: %d of %d messages"
+                        .formatted(fleet.missing(), fleet.sent() - fleet.unacknowledged()));
+        return lines;
+    }
+}

@@ -1,0 +1,56 @@
+package io.carillon.check.fleet;
+
+import io.carillon.check.load.LoadContext;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscribe;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A consumer of the devices' reports and wills. */
+final class Backend extends FleetClient {
+    private static final SubscriptionOptions LIVE_ONLY =
+            new SubscriptionOptions(QoS.AT_LEAST_ONCE, false, false, RetainHandling.NEVER);
+
+    private final boolean shared;
+    private final FleetTopics topics;
+    private final ReportLedger reports;
+    private final WillTracker wills;
+
+    Backend(
+            LoadContext context,
+            int number,
+            int homeNode,
+            boolean shared,
+            FleetTopics topics,
+            ReportLedger reports,
+            WillTracker wills) {
+        super(context, topics.prefix() + "-backend-" + number, MqttVersion.V5, homeNode);
+        this.shared = shared;
+        this.topics = topics;
+        this.reports = reports;
+        this.wills = wills;
+    }
+
+    @Override
+    List<Subscribe.Request> subscriptions() {
+        return Stream.of(FleetTopics.REPORT, FleetTopics.STATUS)
+                .map(suffix -> (shared ? "$share/backend/" : "") + topics.allDevices(suffix))
+                .map(filter -> new Subscribe.Request(filter, LIVE_ONLY))
+                .toList();
+    }
+
+    @Override
+    void onMessage(Message message) {
+        ByteBuffer payload = ByteBuffer.wrap(message.payload());
+        if (message.topic().name().endsWith(FleetTopics.REPORT)) {
+            reports.receive(payload.getInt());
+        } else if (payload.remaining() == Device.WILL_BYTES) {
+            wills.arrived(payload.getInt(), context.nanos());
+        }
+    }
+}

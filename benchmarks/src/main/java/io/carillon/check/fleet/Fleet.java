@@ -1,0 +1,205 @@
+package io.carillon.check.fleet;
+
+import io.carillon.check.history.Event;
+import io.carillon.check.load.LoadContext;
+import io.carillon.compare.CompareException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Takes a fleet through a run. Called by the run's thread; the clients run on the event loop. */
+public final class Fleet {
+    private static final int BACKENDS = 8;
+    private static final int WARM_UP_WINDOW = 1_000;
+    private static final int TICK_MILLIS = 10;
+    private static final int POLL_MILLIS = 250;
+    private static final int TIMEOUT_CHECK_MILLIS = 5_000;
+
+    private final LoadContext context;
+    private final FleetSize size;
+    private final FleetTopics topics;
+    private final BulkRunner bulk;
+    private final ReportLedger reports = new ReportLedger();
+    private final List<Device> devices = new ArrayList<>();
+    private final List<Backend> backends = new ArrayList<>();
+
+    /** The backends and the devices that stay connected. */
+    private final List<FleetClient> online = new ArrayList<>();
+
+    private Future<?> traffic = CompletableFuture.completedFuture(null);
+    private long turns;
+    private int settledReports;
+
+    /**
+     * Creates the clients, all offline.
+     *
+     * @param shared whether the brokers support shared subscriptions; if not, there is one backend
+     */
+    public Fleet(LoadContext context, FleetSize size, boolean shared, Consumer<String> log) {
+        this.context = context;
+        this.size = size;
+        this.topics = new FleetTopics(context.run() + "-fleet");
+        this.bulk = new BulkRunner(context, log);
+        WillTracker wills = new WillTracker(context::record);
+        int nodes = context.brokers().present().size();
+        for (int i = 0; i < size.devices(); i++) {
+            devices.add(new Device(context, i, i % nodes, topics, reports, wills));
+        }
+        for (int i = 0; i < (shared ? BACKENDS : 1); i++) {
+            // Not on the last node, which the failover test takes down.
+            int home = i % Math.max(1, nodes - 1);
+            backends.add(new Backend(context, i, home, shared, topics, reports, wills));
+        }
+        online.addAll(backends);
+        online.addAll(devices.subList(0, size.connected()));
+    }
+
+    /** Creates the sessions, and delivers the initial reports and one broadcast. */
+    public void prepare() throws CompareException, InterruptedException {
+        every(
+                TIMEOUT_CHECK_MILLIS,
+                () -> {
+                    devices.forEach(FleetClient::checkTimeouts);
+                    backends.forEach(FleetClient::checkTimeouts);
+                });
+        List<Device> connected = devices.subList(0, size.connected());
+        bulk.forEach(
+                "offline devices enrolled",
+                devices.subList(size.connected(), size.devices()),
+                device -> device.connect().thenCompose(_ -> device.disconnect()));
+        bulk.forEach("devices connected", connected, FleetClient::connect);
+        bulk.forEach("backends connected", backends, FleetClient::connect);
+
+        traffic =
+                every(
+                        TICK_MILLIS,
+                        () ->
+                                report(
+                                        Math.min(
+                                                        size.messages(),
+                                                        reports.completed() + WARM_UP_WINDOW)
+                                                - reports.sent()));
+        bulk.await("messages delivered", size.messages(), reports::completed);
+        stopTraffic();
+
+        AtomicInteger acknowledged = new AtomicInteger();
+        byte[] payload = "update".getBytes(StandardCharsets.UTF_8);
+        context.loop()
+                .execute(
+                        () ->
+                                backends.getFirst()
+                                        .publish(
+                                                topics.broadcast(),
+                                                payload,
+                                                false,
+                                                acknowledged::incrementAndGet));
+        bulk.await("broadcasts acknowledged", 1, acknowledged::get);
+        bulk.await(
+                "devices received the broadcast",
+                connected.size(),
+                () -> count(connected, Device::hasBroadcast));
+    }
+
+    /** Lets the connected devices report in turn, at the fleet's rate. */
+    public void startTraffic() {
+        long began = context.nanos();
+        long firstTurn = context.onLoop(() -> turns);
+        traffic =
+                every(
+                        TICK_MILLIS,
+                        () -> {
+                            long millis = TimeUnit.NANOSECONDS.toMillis(context.nanos() - began);
+                            report(firstTurn + millis * size.rate() / 1_000 - turns);
+                        });
+    }
+
+    public void stopTraffic() {
+        traffic.cancel(false);
+    }
+
+    private void report(long count) {
+        for (long i = 0; i < count; i++) {
+            devices.get((int) (turns++ % size.connected())).report();
+        }
+    }
+
+    /** Spreads the connections evenly again, after a fault has moved some. */
+    public void rebalance() throws CompareException, InterruptedException {
+        bulk.forEach(
+                "clients moved back",
+                context.onLoop(() -> online.stream().filter(client -> !client.isAtHome()).toList()),
+                client -> client.disconnect().thenCompose(_ -> client.connect()));
+    }
+
+    /** Starts to measure the clients that are now connected to other nodes, and counts them. */
+    public int startMeasuring(int exceptNode, ClientImpact impact) {
+        return context.onLoop(
+                () -> {
+                    List<FleetClient> measured =
+                            online.stream()
+                                    .filter(
+                                            each ->
+                                                    each.isConnected()
+                                                            && !each.isConnectedTo(exceptNode))
+                                    .toList();
+                    measured.forEach(client -> client.measure(impact));
+                    return measured.size();
+                });
+    }
+
+    /** Afterwards the caller may read the measurement. */
+    public void stopMeasuring() {
+        context.loop()
+                .submit(() -> online.forEach(client -> client.measure(null)))
+                .syncUninterruptibly();
+    }
+
+    /**
+     * Waits until all clients are connected, and the reports since the previous call are
+     * acknowledged and received. Returns what is outstanding then, or at the time limit.
+     */
+    public Event.FleetSettled settle(long millisMax) throws InterruptedException {
+        long deadline = context.nanos() + TimeUnit.MILLISECONDS.toNanos(millisMax);
+        int from = settledReports;
+        int to = context.onLoop(reports::sent);
+        settledReports = to;
+        while (true) {
+            Event.FleetSettled state = context.onLoop(() -> state(from, to));
+            if (state.offline() + state.unacknowledged() + state.missing() == 0
+                    || state.nanos() > deadline) {
+                return state;
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+
+    private Event.FleetSettled state(int from, int to) {
+        return new Event.FleetSettled(
+                context.nanos(),
+                to - from,
+                reports.unacknowledged(from, to),
+                reports.missing(from, to),
+                count(online, client -> !client.isConnected()),
+                count(online, FleetClient::hasLostSession));
+    }
+
+    /** Removes all sessions and retained messages of the fleet from the brokers. */
+    public void delete() throws CompareException, InterruptedException {
+        bulk.forEach("backends deleted", backends, FleetClient::delete);
+        bulk.forEach("devices deleted", devices, FleetClient::delete);
+    }
+
+    private Future<?> every(int millis, Runnable task) {
+        return context.loop().scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private static <T> int count(List<T> clients, Predicate<T> which) {
+        return (int) clients.stream().filter(which).count();
+    }
+}
