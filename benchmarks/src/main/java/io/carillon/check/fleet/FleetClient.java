@@ -295,7 +295,8 @@ abstract class FleetClient implements BrokerConnection.Listener {
         if (wantsConnection) {
             RandomGenerator random = ThreadLocalRandom.current();
             context.schedule(
-                    backoff.nextMillis(random), () -> open(context.brokers().pickRandom(random)));
+                    backoff.nextMillis(random),
+                    () -> open(context.brokers().pickOther(closed.node(), random)));
         } else {
             completion.complete(null);
         }

@@ -31,9 +31,15 @@ public final class Brokers {
     }
 
     /** Any of those that are present; the first ones never leave. */
-    public int pickRandom(RandomGenerator random) {
+    int pickRandom(RandomGenerator random) {
         Object[] now = present.toArray();
         return (int) now[random.nextInt(now.length)];
+    }
+
+    /** A random broker, other than the one that just failed unless it is the only one. */
+    public int pickOther(int failed, RandomGenerator random) {
+        List<Integer> others = present.stream().filter(each -> each != failed).toList();
+        return others.isEmpty() ? failed : others.get(random.nextInt(others.size()));
     }
 
     public List<Integer> present() {
