@@ -89,7 +89,6 @@ final class DefaultsTest {
             mqtt.maxSubscriptionsPerClient 10000
             mqtt.maxTopicBytes 4096
             mqtt.maxTopicLevels 128
-            mqtt.rejectControlCharacters false
             mqtt.maxUserProperties 64
             mqtt.outbound.maxBytes 1048576
             mqtt.outbound.slowReaderTimeout 30000
@@ -104,6 +103,7 @@ final class DefaultsTest {
             mqtt.queue.policy REJECT_NEW
             mqtt.queue.qos0WhileOffline false
             mqtt.receiveMax 256
+            mqtt.rejectControlCharacters false
             mqtt.retained.enabled true
             mqtt.retained.maxBytes 1073741824
             mqtt.retained.maxMessages 1000000
