@@ -31,6 +31,14 @@ final class Acknowledgements {
         here.touched().run();
     }
 
+    /**
+     * Reports a complete copy to a new leader at once. It renews no lease until then, and in-flight
+     * work may be stuck on another shard that has no leader yet.
+     */
+    void loaded(NodeId announcingNode, SourceEpoch sourceEpoch) {
+        here.send(announcingNode, new Applied(List.of(new Position(sourceEpoch, Position.LOADED))));
+    }
+
     /** Tells an announcer whose source epoch is over of the later one; confirms nothing of that. */
     void refer(NodeId announcingNode, SourceEpoch later) {
         turn.computeIfAbsent(announcingNode, _ -> new LinkedHashMap<>())

@@ -37,8 +37,8 @@ public final class Announcer {
 
     private Epoch epoch;
 
-    /** Counts changes from 2 on, so that 0 can confirm nothing. */
-    private long version = 1;
+    /** Counts changes, above the versions that confirm none. */
+    private long version = Position.LOADED + 1;
 
     private boolean begun;
     private boolean superseded;
@@ -98,10 +98,13 @@ public final class Announcer {
 
     /**
      * This node speaks for the owner no longer. What the owner wanted stays valid, on this node
-     * too: when this returns, the listener has been told all of it. Barriers don't wait for this
-     * owner any more: whoever waits on its behalf has to be let go without an answer before.
+     * too. Barriers don't wait for this owner any more: whoever waits on its behalf has to be let
+     * go without an answer before.
+     *
+     * @param then run once the listener has all strings, perhaps before this returns; until then
+     *     the caller must keep routing by them itself
      */
-    public void resign() {
+    public void resign(Runnable then) {
         here.loop().assertInside();
         if (resigned) {
             return;
@@ -110,7 +113,7 @@ public final class Announcer {
         resigned = true;
         followers.values().forEach(Follower::end);
         followers.clear();
-        home.resigned(this);
+        home.resigned(this, then);
     }
 
     /** True from {@link #begin} on, until a resignation or until a later epoch is heard of. */
@@ -137,6 +140,13 @@ public final class Announcer {
 
     State state() {
         return new State(sourceEpoch(), version, table.digest());
+    }
+
+    /**
+     * Adds a peer at {@link #begin}: no barrier can have skipped it, so any complete copy will do.
+     */
+    void addInitialPeer(NodeId peer) {
+        followers.put(peer, new Follower(peer, here, Position.LOADED));
     }
 
     void addPeer(NodeId peer) {

@@ -18,7 +18,7 @@ final class Answers {
     private static final int STRINGS_AT_ONCE = 16;
 
     /** A page where most has to be added or removed. */
-    private static final int STRINGS_PER_PAGE_MAX = 2_048;
+    private static final int STRINGS_PER_PAGE_MAX = 512;
 
     private static final int CHARS_PER_PAGE_MAX = 256 << 10;
     private static final int MORE_BITS_MAX = 10;

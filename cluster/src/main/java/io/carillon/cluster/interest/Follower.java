@@ -108,6 +108,10 @@ final class Follower {
         if (applied >= version) {
             return;
         }
+        if (here.isInactive(peer)) {
+            needed = version; // it gets no lease before it has applied this
+            return;
+        }
         release();
         barrier.await();
         waiting.add(new Waiting(version, barrier));

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The strings of another source that the listener was told of, and nothing else: each change goes
- * to both. On the loop.
+ * The strings of another source as the listener knows them: each change goes to both. The listener
+ * lags only during {@link #adopt}. On the loop.
  */
 final class HeldWants {
     private static final int CHANGES_PER_CALL_MAX = 1_024;
 
     private final InterestContext here;
     private final InterestSource source;
-    private final WantTable table = new WantTable();
+    private WantTable table = new WantTable();
 
     HeldWants(InterestContext here, InterestSource source) {
         this.here = here;
@@ -55,28 +55,31 @@ final class HeldWants {
         apply(changes);
     }
 
-    /** Makes everything be as in the other table. */
-    void become(WantTable other) {
-        table.reserve(other.size());
-        List<Change> changes = new ArrayList<>(other.wants(Range.ALL));
-        for (Change.Add each : table.wants(Range.ALL)) {
-            if (!other.contains(here.hash().of(each.string()), each.string())) {
-                changes.add(new Change.Remove(each.string()));
-            }
-        }
-        apply(changes);
+    /**
+     * Takes ownership of the table at once, so that digests and changes go by it, and updates the
+     * listener in slices.
+     */
+    void adopt(WantTable strings, Runnable whenListenerUpdated) {
+        WantTable former = table;
+        table = strings;
+        here.scans()
+                .add(
+                        strings.size() + former.size(),
+                        range -> {
+                            List<Change> changes = new ArrayList<>(table.wants(range));
+                            missing(former, range)
+                                    .forEach(each -> changes.add(new Change.Remove(each.string())));
+                            notifyListener(changes);
+                            return true;
+                        },
+                        whenListenerUpdated);
     }
 
-    /** Adds those of the other table whose string is missing. */
-    void addMissing(WantTable other) {
-        table.reserve(other.size());
-        List<Change.Add> missing = new ArrayList<>();
-        for (Change.Add each : other.wants(Range.ALL)) {
-            if (!table.contains(here.hash().of(each.string()), each.string())) {
-                missing.add(each);
-            }
-        }
-        apply(missing);
+    /** The strings that the other table has in the range and this one lacks. */
+    List<Change.Add> missing(WantTable other, Range range) {
+        List<Change.Add> missing = other.wants(range);
+        missing.removeIf(each -> table.contains(here.hash().of(each.string()), each.string()));
+        return missing;
     }
 
     private void applyOnce(List<? extends Change> changes) {
@@ -92,6 +95,10 @@ final class HeldWants {
                 news.add(each);
             }
         }
+        notifyListener(news);
+    }
+
+    private void notifyListener(List<Change> news) {
         if (!news.isEmpty()) {
             here.counters().changesApplied += news.size();
             here.listener().changed(source, news);

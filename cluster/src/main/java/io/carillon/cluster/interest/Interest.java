@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +56,7 @@ public final class Interest implements AutoCloseable {
      *     barrier of its own is over, until that is done
      * @param owedMillis how long a peer may still act on what it knows: so long is it waited for
      *     though it is down
+     * @param inactive true of a peer that reports that it serves no clients
      */
     public Interest(
             NodeId self,
@@ -64,7 +66,8 @@ public final class Interest implements AutoCloseable {
             WantsListener listener,
             InFlightWork prior,
             InterestSettings settings,
-            ToLongFunction<NodeId> owedMillis) {
+            ToLongFunction<NodeId> owedMillis,
+            Predicate<NodeId> inactive) {
         loop.assertInside();
         StringHash hash = StringHash.keyedBy(settings.hashSecret());
         here =
@@ -79,7 +82,9 @@ public final class Interest implements AutoCloseable {
                         counters,
                         prior,
                         this::touched,
-                        owedMillis);
+                        new RangeScans(loop),
+                        owedMillis,
+                        inactive);
         remoteSources = new RemoteSources(here);
         localSources = new LocalSources(here, remoteSources, this::resigned);
         barriers =
@@ -162,9 +167,9 @@ public final class Interest implements AutoCloseable {
 
     /**
      * Completes when every peer that is up has applied all that was announced before the call, or
-     * {@link InterestSettings#barrierMillisMax} are over, which is counted. Peers that go down are
-     * not waited for; one that comes up later has to catch up before it serves anybody: see {@link
-     * #isCaughtUp}. Completes on the loop, and never fails.
+     * {@link InterestSettings#barrierMillisMax} are over, which is counted. Peers that are down or
+     * inactive are not waited for; one that comes up later has to catch up before it serves
+     * anybody: see {@link #isCaughtUp}. Completes on the loop, and never fails.
      */
     public CompletionStage<Void> reachedPeers() {
         here.loop().assertInside();

@@ -2,6 +2,7 @@ package io.carillon.cluster.interest;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -21,11 +22,18 @@ record InterestContext(
         Counters counters,
         InFlightWork prior,
         Runnable touched,
-        ToLongFunction<NodeId> owed) {
+        RangeScans scans,
+        ToLongFunction<NodeId> owed,
+        Predicate<NodeId> inactive) {
 
     /** How long the peer may still act on what it knows, though it is given up now. */
     long owedMillis(NodeId peer) {
         return owed.applyAsLong(peer);
+    }
+
+    /** True if the peer publishes nothing until it has caught up, so barriers may skip it. */
+    boolean isInactive(NodeId peer) {
+        return inactive.test(peer) && owedMillis(peer) == 0;
     }
 
     /** False if there is no room for the message now. */

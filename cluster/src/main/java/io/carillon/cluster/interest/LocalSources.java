@@ -64,7 +64,7 @@ final class LocalSources {
     }
 
     void begun(Announcer announcer) {
-        peers.forEach(announcer::addPeer);
+        peers.forEach(announcer::addInitialPeer);
         for (NodeId each : away) {
             announcer.addPeer(each);
             announcer.restPeer(each);
@@ -77,11 +77,14 @@ final class LocalSources {
         }
     }
 
-    void resigned(Announcer announcer) {
+    void resigned(Announcer announcer, Runnable then) {
         announcers.remove(announcer.source());
         if (announcer.hasBegun()) {
-            remoteSources.inherit(announcer.sourceEpoch(), announcer.version(), announcer.table());
             whenResigned.accept(announcer.source());
+            remoteSources.inherit(
+                    announcer.sourceEpoch(), announcer.version(), announcer.table(), then);
+        } else {
+            then.run();
         }
     }
 

@@ -23,7 +23,10 @@ sealed interface Message {
     record Applied(List<Position> positions) implements Message {}
 
     /** A version of an owner; 0 in a later source epoch if the one spoken of is over. */
-    record Position(SourceEpoch sourceEpoch, long version) {}
+    record Position(SourceEpoch sourceEpoch, long version) {
+        /** Reports a complete copy in this epoch, without releasing any barrier. */
+        static final long LOADED = 1;
+    }
 
     /**
      * Asks whether the sender's copy of a range is right.

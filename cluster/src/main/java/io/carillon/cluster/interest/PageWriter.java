@@ -73,12 +73,18 @@ final class PageWriter {
         }
         while (!round.isEmpty()) {
             Announcer next = round.peek();
-            if (next.speaks() && !next.unwrittenPages().isEmpty()) {
+            if (next.speaks() && !next.unwrittenPages().isEmpty() && isShared(next)) {
                 return next;
             }
             round.remove();
         }
         return null;
+    }
+
+    /** A source that has shrunk is kept up to date while it has pages in the map. */
+    private boolean isShared(Announcer announcer) {
+        return announcer.table().size() >= here.settings().sharedStringsMin()
+                || !presentOf(announcer.source()).isEmpty();
     }
 
     private BitSet presentOf(InterestSource source) {

@@ -5,12 +5,12 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.interest.Message.Answer;
 import io.carillon.cluster.interest.Message.Changes;
 import io.carillon.cluster.interest.Message.State;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's copy of a source that another node announces. It is always exactly what the listener
- * was told.
+ * This node's copy of a source that another node announces.
  *
  * <p>Changes are applied in the order of their versions and without a gap, or not at all. Where
  * there is a gap, or the digest differs, a {@link Repair} compares ranges with the announcer; its
@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * version. On the loop.
  */
 final class RemoteInterest {
+    private static final int REPAIR_TIMEOUT_TICKS = 3;
+    private static final int REPAIR_DOUBLINGS_MAX = 3;
+
     /** The state of this node's copy. */
     private enum Phase {
         /** All changes up to the version are applied. */
@@ -53,7 +56,14 @@ final class RemoteInterest {
 
     private @Nullable Repair repair;
     private @Nullable BulkRead bulkRead;
-    private @Nullable InterestWithdrawal departure;
+
+    private int repairTimeouts;
+
+    /** Counts calls of {@link #leave}; only the last one goes on. */
+    private int withdrawals;
+
+    /** Merges in progress. They change ranges, so comparing these has to wait. */
+    private int merges;
 
     RemoteInterest(InterestContext here, InterestSource source, Acknowledgements acknowledgements) {
         this.here = here;
@@ -74,8 +84,8 @@ final class RemoteInterest {
         return phase == Phase.COMPLETE;
     }
 
-    boolean isLeaving(InterestWithdrawal by) {
-        return phase == Phase.LEAVING && by.equals(departure);
+    boolean isLeaving() {
+        return phase == Phase.LEAVING;
     }
 
     boolean isSpokenForBy(NodeId peer) {
@@ -102,7 +112,8 @@ final class RemoteInterest {
         // have.
         if (!state.sourceEpoch().epoch().equals(completeIn)
                 && held.table().size() < state.digest().count() / 2
-                && state.digest().count() >= BulkRead.STRINGS_MIN) {
+                && state.digest().count()
+                        >= Math.max(BulkRead.STRINGS_MIN, here.settings().sharedStringsMin())) {
             read();
         } else {
             repair();
@@ -138,7 +149,7 @@ final class RemoteInterest {
 
     /** The announcer has answered a question of the repair. */
     void answered(NodeId from, Answer answer) {
-        if (repair == null || !continues(from, answer.sourceEpoch().epoch())) {
+        if (repair == null || merges > 0 || !continues(from, answer.sourceEpoch().epoch())) {
             return;
         }
         if (!repair.isExpecting(answer.id())) {
@@ -177,42 +188,96 @@ final class RemoteInterest {
             held.trim();
         } else if (bulkRead != null && bulkRead.isStuck()) {
             repair();
-        } else if (repair != null && repair.isStuck()) {
+        } else if (repair != null && repair.isStuck(repairTimeoutTicks())) {
+            repairTimeouts++;
             repair();
         }
     }
 
-    /** Takes over what this node spoke for until now; the listener is told all of it. */
-    void inherit(SourceEpoch sourceEpoch, long lastVersion, WantTable strings) {
+    /** One timeout suggests a lost message; more suggest a link too slow for this timeout. */
+    private int repairTimeoutTicks() {
+        return REPAIR_TIMEOUT_TICKS << Math.clamp(repairTimeouts - 1L, 0, REPAIR_DOUBLINGS_MAX);
+    }
+
+    /**
+     * Takes over what this node spoke for until now; runs the task once the listener has it all.
+     */
+    void inherit(SourceEpoch sourceEpoch, long lastVersion, WantTable strings, Runnable then) {
         if (epoch == null || epoch.compareTo(sourceEpoch.epoch()) <= 0) {
             rest(Phase.COMPLETE);
             epoch = sourceEpoch.epoch();
             announcingNode = here.self();
             version = lastVersion;
             placed = true;
-            held.become(strings);
-        } else if (!epoch.equals(completeIn)) {
-            // A later announcer is being compared with: until then, rather too much than too
-            // little.
-            held.addMissing(strings);
-            if (phase == Phase.REPAIRING) {
-                repair(); // what was compared already has changed
-            }
+            held.adopt(strings, then);
+        } else if (epoch.equals(completeIn)) {
+            then.run();
+        } else {
+            merge(strings, then);
         }
     }
 
-    /** Takes everything back, a part at a turn, unless the owner comes again; then tells so. */
+    /** A later announcer is being compared with: until then, rather too much than too little. */
+    private void merge(WantTable strings, Runnable then) {
+        merges++;
+        held.reserve(strings.size());
+        here.scans()
+                .add(
+                        strings.size(),
+                        range -> {
+                            if (phase == Phase.COMPLETE
+                                    || phase == Phase.LEAVING
+                                    || Objects.equals(epoch, completeIn)) {
+                                return false;
+                            }
+                            held.apply(held.missing(strings, range));
+                            return true;
+                        },
+                        () -> {
+                            merges--;
+                            if (phase == Phase.REPAIRING || phase == Phase.READING) {
+                                repair();
+                            }
+                            then.run();
+                        });
+    }
+
+    /** Withdraws all strings in slices and then runs the task, unless the source comes back. */
     void leave(Runnable whenLeft) {
         rest(Phase.LEAVING);
-        departure = new InterestWithdrawal(this, here.loop(), whenLeft);
-        departure.step();
+        int withdrawal = ++withdrawals;
+        here.scans()
+                .add(
+                        held.table().size(),
+                        range -> {
+                            if (!isCurrent(withdrawal)) {
+                                return false;
+                            }
+                            held.replace(range, List.of());
+                            return true;
+                        },
+                        () -> {
+                            if (isCurrent(withdrawal)) {
+                                whenLeft.run();
+                            }
+                        });
+    }
+
+    private boolean isCurrent(int withdrawal) {
+        return phase == Phase.LEAVING && withdrawal == withdrawals;
     }
 
     /** All ranges were compared. */
     void completed() {
         rest(Phase.COMPLETE);
         placed = true;
+        if (source instanceof InterestSource.OfShard
+                && !Objects.equals(epoch, completeIn)
+                && version > Message.Position.LOADED) {
+            acknowledgements.loaded(announcingNode(), sourceEpoch());
+        }
         completeIn = epoch;
+        repairTimeouts = 0;
         acknowledge();
     }
 

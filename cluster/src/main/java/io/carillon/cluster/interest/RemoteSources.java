@@ -24,6 +24,12 @@ final class RemoteSources {
 
     private final Set<NodeId> silent = new LinkedHashSet<>();
 
+    /**
+     * Peers that were asked again. They stay in the lease's view, or other nodes' leases would end
+     * too.
+     */
+    private final Set<NodeId> outdated = new LinkedHashSet<>();
+
     RemoteSources(InterestContext here) {
         this.here = here;
         this.acknowledgements = new Acknowledgements(here);
@@ -36,10 +42,12 @@ final class RemoteSources {
     /** True if all is known that peers within reach speak for. */
     boolean isCaughtUp() {
         return silent.isEmpty()
+                && outdated.isEmpty()
                 && known.values().stream()
                         .allMatch(
                                 each ->
                                         each.isComplete()
+                                                || each.isLeaving()
                                                 || peers.stream().noneMatch(each::isSpokenForBy));
     }
 
@@ -56,6 +64,7 @@ final class RemoteSources {
     void peerDown(NodeId peer) {
         peers.remove(peer);
         silent.remove(peer);
+        outdated.remove(peer);
         acknowledgements.forget(peer);
         known.values().forEach(each -> each.peerDown(peer));
     }
@@ -66,12 +75,13 @@ final class RemoteSources {
 
     /** What is known has to be heard again. */
     void outdate() {
-        silent.addAll(peers);
+        outdated.addAll(peers);
         known.values().forEach(RemoteInterest::outdate);
     }
 
     /** The peer has said whom it speaks for. */
     void greeted(NodeId peer) {
+        outdated.remove(peer);
         silent.remove(peer);
     }
 
@@ -101,8 +111,8 @@ final class RemoteSources {
         return heard == null ? null : heard.epoch();
     }
 
-    void inherit(SourceEpoch sourceEpoch, long version, WantTable strings) {
-        remote(sourceEpoch.source()).inherit(sourceEpoch, version, strings);
+    void inherit(SourceEpoch sourceEpoch, long version, WantTable strings, Runnable then) {
+        remote(sourceEpoch.source()).inherit(sourceEpoch, version, strings, then);
     }
 
     /** Nothing happens if a peer within reach speaks for the owner: it is not gone. */

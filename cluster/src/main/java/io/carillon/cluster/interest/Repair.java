@@ -16,7 +16,12 @@ import java.util.Map;
  */
 final class Repair {
     private static final int ASKED_MAX = 16;
-    private static final int IDLE_TICKS_MAX = 3;
+
+    /** Bounds the work of answers that are requested, or arrive, together. */
+    private static final int STRINGS_ASKED_MAX = 1_024;
+
+    /** A range that differs, and the most strings that either side has in it. */
+    private record Part(Range range, long strings) {}
 
     private final RemoteInterest remote;
     private final SourceEpoch sourceEpoch;
@@ -24,9 +29,9 @@ final class Repair {
     private final InterestContext here;
 
     /** Ranges that differ; those of one split, at most 1,024, for each level under way. */
-    private final ArrayDeque<Range> toAsk = new ArrayDeque<>();
+    private final ArrayDeque<Part> toAsk = new ArrayDeque<>();
 
-    private final Map<Long, Range> asked = new HashMap<>();
+    private final Map<Long, Part> asked = new HashMap<>();
     private int idleTicks;
 
     Repair(
@@ -41,7 +46,7 @@ final class Repair {
     }
 
     void start() {
-        toAsk.add(Range.ALL);
+        toAsk.add(new Part(Range.ALL, 0));
         ask();
     }
 
@@ -51,19 +56,20 @@ final class Repair {
 
     /** The answer came for what was before changes that are applied by now. */
     void askAgain(long id) {
-        Range range = asked.remove(id);
-        if (range != null) {
-            toAsk.addFirst(range);
+        Part part = asked.remove(id);
+        if (part != null) {
+            toAsk.addFirst(part);
         }
         ask();
     }
 
     /** An expected answer, as of the version that is known. */
     void answered(Answer answer) {
-        Range range = asked.remove(answer.id());
-        if (range == null) {
+        Part part = asked.remove(answer.id());
+        if (part == null) {
             return;
         }
+        Range range = part.range();
         idleTicks = 0;
         switch (answer) {
             case Same _ -> {}
@@ -79,13 +85,13 @@ final class Repair {
         }
     }
 
-    /** True if no answer came for some ticks. */
-    boolean isStuck() {
+    /** True if no answer came for so many ticks. */
+    boolean isStuck(int timeoutTicks) {
         idleTicks++;
         if (asked.isEmpty()) {
             ask(); // there was no room before
         }
-        return idleTicks > IDLE_TICKS_MAX;
+        return idleTicks > timeoutTicks;
     }
 
     private void compare(Range range, Split split) {
@@ -101,22 +107,26 @@ final class Repair {
         Digest[] own = remote.held().table().digests(range, split.moreBits());
         for (int i = 0; i < own.length; i++) {
             if (!split.parts().get(i).equals(own[i])) {
-                toAsk.addFirst(range.part(i, split.moreBits()));
+                long strings = Math.max(split.parts().get(i).count(), own[i].count());
+                toAsk.addFirst(new Part(range.part(i, split.moreBits()), strings));
             }
         }
     }
 
     private void ask() {
-        while (asked.size() < ASKED_MAX && !toAsk.isEmpty()) {
-            Range range = toAsk.peek();
+        while (asked.size() < ASKED_MAX && !toAsk.isEmpty() && stringsAsked() < STRINGS_ASKED_MAX) {
+            Range range = toAsk.peek().range();
             long id = here.counters().rangesAsked + 1; // unlike any other on this node
             Ask ask = new Ask(sourceEpoch, id, range, remote.held().table().digest(range));
             if (!here.send(announcingNode, ask)) {
                 return;
             }
             here.counters().rangesAsked = id;
-            toAsk.remove();
-            asked.put(id, range);
+            asked.put(id, toAsk.remove());
         }
+    }
+
+    private long stringsAsked() {
+        return asked.values().stream().mapToLong(Part::strings).sum();
     }
 }

@@ -7,8 +7,9 @@ import java.util.List;
 public interface WantsListener {
     /**
      * Applies the changes, in their order; on return they hold. An {@link Change.Add} of a string
-     * that is known brings new attributes. What was added is removed again before its owner is
-     * forgotten. At most a few thousand a call. On the loop; must not throw.
+     * that is known brings new attributes. A {@link Change.Remove} of an unknown string does
+     * nothing. What was added is removed again before its owner is forgotten. At most a few
+     * thousand a call. On the loop; must not throw.
      *
      * <p>Whoever keeps a string should keep this very instance: it is kept here, too.
      */

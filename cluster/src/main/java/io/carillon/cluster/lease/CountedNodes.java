@@ -7,9 +7,10 @@ import java.util.Map;
 
 /**
  * Selects the nodes, among those in reach, that this one counts on. Not on one that says that it
- * counts on nobody: it is about to stop. And, while it holds the lease, on one that has just
- * started only once that one counts on the same nodes: until then it agrees to nothing, and all
- * others would lose their lease by it. For one thread; bounded by the names of nodes.
+ * counts on nobody: it is loading routes or about to stop. And, while it holds the lease, on one
+ * that has just started only once that one counts on the same nodes: until then it agrees to
+ * nothing, and all others would lose their lease by it. For one thread; bounded by the names of
+ * nodes.
  */
 final class CountedNodes {
     private record Report(Incarnation by, long word) {}
@@ -23,6 +24,12 @@ final class CountedNodes {
     /** Another node has said its view, or 0 if it counts on nobody. */
     void said(NodeId by, Incarnation start, long word) {
         words.put(by, new Report(start, word));
+    }
+
+    /** True if the node's last heartbeat carried no view. */
+    boolean isInactive(NodeId node) {
+        Report last = words.get(node);
+        return last != null && last.word() == 0;
     }
 
     /**

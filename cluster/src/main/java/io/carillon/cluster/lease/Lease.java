@@ -53,6 +53,9 @@ public final class Lease implements HeartbeatPayload, Executor {
 
     private boolean given;
 
+    /** True until this node first has the routes of a quorum; so long it asks for no lease. */
+    private boolean loading = true;
+
     /** Compared by any thread with the clock. */
     private volatile long deadlineMillis = ENDED;
 
@@ -192,17 +195,29 @@ public final class Lease implements HeartbeatPayload, Executor {
         return Math.max(0, promises.untilMillis(to) - nowMillis());
     }
 
+    /** True if the node asks for no lease: it is still loading routes, or is stopping. */
+    public boolean isInactive(NodeId node) {
+        loop.assertInside();
+        return counted.isInactive(node);
+    }
+
     /** Whom this node counts on may have changed. */
     public void look() {
         loop.assertInside();
         View inReach = standing.view();
         inReach.nodes().forEach(promises::ended);
         View now = counted.choose(inReach, resumed && isHeld());
+        boolean loaded = loading && inReach.isMajority() && standing.isCaughtUp();
+        if (loaded) {
+            loading = false;
+        }
         if (!now.equals(view)) {
             view = now;
             discord.changed(now, self, nowMillis());
             agreed.clear();
             settle();
+            standing.changed();
+        } else if (loaded) {
             standing.changed();
         }
     }
@@ -215,7 +230,8 @@ public final class Lease implements HeartbeatPayload, Executor {
     @Override
     public long wordFor(NodeId peer) {
         look();
-        return given ? 0 : view.word(); // so that nobody counts on it, or promises it anything
+        // Peers neither count on a node that sends 0, nor promise it anything.
+        return given || loading ? 0 : view.word();
     }
 
     @Override

@@ -13,6 +13,9 @@ public interface PeerStatus {
      */
     boolean isLevel(NodeId node);
 
+    /** Whether this node has applied all that the reachable nodes have announced. */
+    boolean isCaughtUp();
+
     /** The lease has ended: what this node knows may be old. */
     void lapsed();
 

@@ -254,6 +254,45 @@ class BarrierTest extends ThreeNodes {
     }
 
     @Test
+    void anInactivePeerIsSkippedAndMustCatchUpBeforeItIsCountedOn() {
+        connected();
+        a.inactive.add(b.id);
+        network.block(a.id, b.id, true);
+        a.announce(a.owner, "x", 0);
+        CompletableFuture<Void> reached = reachedPeers(a);
+        network.run(20);
+        assertTrue(reached.isDone());
+        assertFalse(isLevel(a, b));
+        network.calm();
+        network.run(300);
+        assertTrue(isLevel(a, b));
+        assertAgree(a, a.owner, b);
+    }
+
+    @Test
+    void anInactivePeerIsAwaitedWhileItsLeaseMayLast() {
+        connected();
+        a.inactive.add(b.id);
+        a.owedMillis.put(b.id, 500L);
+        network.block(a.id, b.id, true);
+        a.announce(a.owner, "x", 0);
+        CompletableFuture<Void> reached = reachedPeers(a);
+        network.run(400);
+        assertFalse(reached.isDone());
+    }
+
+    @Test
+    void inFlightWorkDelaysANewLeadersBarrierButNotTheLease() {
+        connected();
+        b.run(b.prior::begin);
+        lead(a, 1, 0);
+        CompletableFuture<Void> reached = reachedPeers(a);
+        network.run(20);
+        assertTrue(isLevel(a, b));
+        assertFalse(reached.isDone());
+    }
+
+    @Test
     void whoWaitsIsLetGoWhenTheNodeStops() {
         connected();
         network.block(a.id, b.id, true);

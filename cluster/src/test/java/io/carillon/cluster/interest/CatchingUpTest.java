@@ -19,6 +19,7 @@ class CatchingUpTest extends ThreeNodes {
         network.run(10);
         b.run(b.interest::askAnew);
         assertFalse(b.isCaughtUp());
+        b.run(() -> assertTrue(b.interest.isMet(a.id), "the view of the lease is unchanged"));
         assertTrue(b.applied(a.owner).containsKey("x"));
         network.run(20);
         assertTrue(b.isCaughtUp());

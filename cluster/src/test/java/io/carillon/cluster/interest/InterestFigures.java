@@ -50,7 +50,8 @@ final class InterestFigures {
                                             (_, changes) -> told += changes.size(),
                                             InFlightWork.NONE,
                                             SETTINGS,
-                                            _ -> 0));
+                                            _ -> 0,
+                                            _ -> false));
             announcer =
                     call(() -> interest.speakFor(new InterestSource.OfNode(id), new Epoch(1, 1)));
             call(

@@ -49,6 +49,7 @@ final class SimNetwork {
     int overtaking;
     int refused;
     long delayMillisMax = 2;
+    long latencyMillis;
 
     long messages;
     long bytes;
@@ -129,7 +130,7 @@ final class SimNetwork {
 
     private void deliver(NodeId from, NodeId to, long stream, byte[] message) {
         Way way = new Way(from, to);
-        long at = clock.millis() + random.nextLong(delayMillisMax + 1);
+        long at = clock.millis() + latencyMillis + random.nextLong(delayMillisMax + 1);
         if (!chance(overtaking)) {
             at = Math.max(at, lastArrival.getOrDefault(way, 0L));
             lastArrival.put(way, at);

@@ -1,6 +1,7 @@
 package io.carillon.cluster.interest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
@@ -8,8 +9,11 @@ import io.carillon.cluster.ShardId;
 import io.carillon.loop.ManualLoop;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /** A node with its loop, and what its listener was told. A restart forgets all but the starts. */
@@ -60,6 +64,8 @@ final class SimNode {
     /** How long peers may act on what they know. */
     final Map<NodeId, Long> owedMillis = new HashMap<>();
 
+    final Set<NodeId> inactive = new HashSet<>();
+
     SimNode(NodeId id, SimNetwork network, InterestSettings settings) {
         this.id = id;
         this.owner = new InterestSource.OfNode(id);
@@ -85,7 +91,8 @@ final class SimNode {
                                         this::changed,
                                         prior,
                                         settings,
-                                        peer -> owedMillis.getOrDefault(peer, 0L)));
+                                        peer -> owedMillis.getOrDefault(peer, 0L),
+                                        inactive::contains));
         speakFor(owner, new Epoch(generation, (int) starts));
         run(() -> announcers.get(owner).begin());
     }
@@ -132,14 +139,18 @@ final class SimNode {
         run(() -> announcers.get(source).withdraw(string));
     }
 
+    /** Resigns, and runs the loop until the listener has all strings. */
     void resign(InterestSource source) {
-        run(
-                () -> {
-                    Announcer announcer = announcers.remove(source);
-                    if (announcer != null) {
-                        announcer.resign();
-                    }
-                });
+        AtomicBoolean done = beginResigning(source);
+        while (!done.get()) {
+            assertTrue(loop.runOne());
+        }
+    }
+
+    AtomicBoolean beginResigning(InterestSource source) {
+        AtomicBoolean done = new AtomicBoolean();
+        run(() -> announcers.remove(source).resign(() -> done.set(true)));
+        return done;
     }
 
     Map<String, Attributes> applied(InterestSource source) {

@@ -22,6 +22,7 @@ final class LeaseNode implements PeerStatus {
     final Map<NodeId, Incarnation> countsOn = new HashMap<>();
     final Set<NodeId> behind = new HashSet<>();
     final Lease lease;
+    boolean caughtUp = true;
     int lapses;
     int size = 3;
 
@@ -80,7 +81,7 @@ final class LeaseNode implements PeerStatus {
         loop.runUntilIdle();
     }
 
-    private <T> T on(Supplier<T> task) {
+    <T> T on(Supplier<T> task) {
         Map<String, T> result = new HashMap<>();
         loop.execute(() -> result.put("", task.get()));
         loop.runUntilIdle();
@@ -95,6 +96,11 @@ final class LeaseNode implements PeerStatus {
     @Override
     public boolean isLevel(NodeId node) {
         return !behind.contains(node);
+    }
+
+    @Override
+    public boolean isCaughtUp() {
+        return caughtUp;
     }
 
     @Override

@@ -193,6 +193,23 @@ class LeaseTest {
         assertEquals(0, a.lapses);
     }
 
+    @Test
+    void aNodeThatLoadsRoutesIsInactiveUntilItHasThemOnce() {
+        c.caughtUp = false;
+        beats(c, a, b);
+        beatAll();
+        List.of(a, b, c).forEach(LeaseNode::resume);
+        assertTrue(a.on(() -> a.lease.isInactive(c.id)));
+        assertEquals(0, a.owes(c));
+        assertTrue(isAnswering(a) && isAnswering(b));
+        assertFalse(c.lease.isHeld());
+        c.caughtUp = true;
+        beats(c, a, b);
+        c.caughtUp = false;
+        holdAll();
+        assertFalse(a.on(() -> a.lease.isInactive(c.id)));
+    }
+
     private static boolean isAnswering(LeaseNode node) {
         AtomicBoolean answers = new AtomicBoolean();
         node.run(() -> node.lease.execute(() -> answers.set(true)));

@@ -13,12 +13,13 @@ import org.slf4j.LoggerFactory;
  * come at once, few tasks of the loop do them.
  *
  * <p>The queue is bounded by what fills it: a subscription waits for its SUBACK, of which a
- * connection has a few at a time, and goes but once.
+ * connection has a few at a time, and goes but once. A leader change adds one call per filter of
+ * the shard.
  */
 @AnyThread
 final class Mailbox {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.route");
-    private static final int CALLS_PER_TASK = 1_024;
+    private static final int CALLS_PER_TASK = 4_096;
 
     private final Loop loop;
     private final Queue<Runnable> calls = new ConcurrentLinkedQueue<>();
@@ -55,7 +56,7 @@ final class Mailbox {
                 runSafely(call);
             }
         }
-        loop.execute(this::run);
+        loop.executeYielding(this::run);
     }
 
     /** One that fails must not keep the others from being run. */

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +89,15 @@ public final class Routes implements RouteAnnouncer {
             InFlightWork prior,
             InterestSettings settings,
             Lease lease) {
-        return start(start, streams, pages, prior, settings, lease::owedMillis, lease);
+        return start(
+                start,
+                streams,
+                pages,
+                prior,
+                settings,
+                lease::owedMillis,
+                lease::isInactive,
+                lease);
     }
 
     Interest start(
@@ -98,6 +107,7 @@ public final class Routes implements RouteAnnouncer {
             InFlightWork prior,
             InterestSettings settings,
             ToLongFunction<NodeId> owedMillis,
+            Predicate<NodeId> inactive,
             Executor answering) {
         Interest sharing =
                 new Interest(
@@ -108,7 +118,8 @@ public final class Routes implements RouteAnnouncer {
                         new Incoming(deliveryLoops, trie),
                         prior,
                         settings,
-                        owedMillis);
+                        owedMillis,
+                        inactive);
         interest = sharing;
         answers = answering;
         Announcer own = sharing.speakFor(new InterestSource.OfNode(self), start);
@@ -204,9 +215,8 @@ public final class Routes implements RouteAnnouncer {
     public void resign(int shard, Runnable then) {
         mailbox.add(
                 () -> {
-                    announcer(shard).resign(); // on return the stand-in is in the trie
+                    announcer(shard).resign(then);
                     outgoing.announcer(DeliveryLoops.partyOf(shard), null);
-                    then.run();
                 });
     }
 

@@ -35,4 +35,9 @@ final class Alone implements PeerStatus {
 
     @Override
     public void changed() {}
+
+    @Override
+    public boolean isCaughtUp() {
+        return true;
+    }
 }

@@ -48,6 +48,7 @@ final class TestNode {
                                         InFlightWork.NONE,
                                         TestCluster.SETTINGS,
                                         _ -> 0,
+                                        _ -> false,
                                         Runnable::run)));
         loop.runUntilIdle();
         this.interest = started.getFirst();

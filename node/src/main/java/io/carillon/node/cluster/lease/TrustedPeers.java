@@ -61,6 +61,11 @@ final class TrustedPeers implements PeerStatus {
     }
 
     @Override
+    public boolean isCaughtUp() {
+        return wants.isCaughtUp();
+    }
+
+    @Override
     public void lapsed() {
         wants.askAnew();
         doubt.run();

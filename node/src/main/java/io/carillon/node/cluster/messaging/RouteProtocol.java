@@ -65,6 +65,11 @@ public final class RouteProtocol {
         return interest != null && interest.isMet(node);
     }
 
+    /** True if this node has the routes of all reachable nodes. */
+    public boolean isCaughtUp() {
+        return interest != null && interest.isCaughtUp();
+    }
+
     /** What is known of other nodes may be old: they are asked again. */
     public void askAnew() {
         if (interest != null) {
