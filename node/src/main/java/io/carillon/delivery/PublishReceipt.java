@@ -42,11 +42,21 @@ public final class PublishReceipt implements Receipt {
         return whole.isCurrent();
     }
 
-    /** A full queue is the mildest error: MQTT 3.x acknowledges such a message. */
     private synchronized void fail(ReasonCode error) {
-        if (error != ReasonCode.QUOTA_EXCEEDED || !outcome.isError()) {
+        if (!outcome.isError() || severity(error) >= severity(outcome)) {
             outcome = error;
         }
+    }
+
+    /**
+     * MQTT 3.x acknowledges a message that a full queue dropped, and after a full sink only sinks
+     * get the retransmission. Neither may hide that a shard failed to store the message.
+     */
+    private static int severity(ReasonCode error) {
+        if (error == ReasonCode.QUOTA_EXCEEDED) {
+            return 0;
+        }
+        return error == SINK_FULL ? 1 : 2;
     }
 
     private void close() {

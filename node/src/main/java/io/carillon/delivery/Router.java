@@ -143,6 +143,12 @@ public final class Router implements MessageRouter, ShardRouter {
     }
 
     @Override
+    public void retry(Publication publication, Receipt receipt) {
+        LoopTargets[] loops = trie.match(publication.message().topic()).deliveryLoops();
+        deliver(publication, loops, List.of(), List.of(), receipt);
+    }
+
+    @Override
     public SharedSelection choose(TopicFilter sharedFilter) {
         Target member = trie.pickFor(sharedFilter, null);
         return member == null

@@ -85,6 +85,12 @@ public sealed interface ShardRecord {
     /** The client let the packet identifier go (PUBREL). */
     record InboundCompleted(long session, int packetId) implements ShardRecord {}
 
+    /** A refusal replaces the open exchange of a packet identifier. */
+    record InboundRefused(long session, int packetId, RefusalRow row) implements ShardRecord {}
+
+    /** The client will not retransmit a refused message any more. */
+    record RefusalForgotten(long session, int packetId) implements ShardRecord {}
+
     /**
      * A turn's changes of the shard's retained messages, each topic once.
      *

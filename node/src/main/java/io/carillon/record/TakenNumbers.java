@@ -33,4 +33,9 @@ public record TakenNumbers(long newest, long missing) {
         long before = ahead < Long.SIZE ? missing << ahead : 0;
         return new TakenNumbers(number, before | between);
     }
+
+    /** These without a number, which is one of the 64 below the newest. */
+    public TakenNumbers without(long number) {
+        return new TakenNumbers(newest, missing | 1L << (newest - number - 1));
+    }
 }

@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.InboundRow;
+import io.carillon.record.RefusalRow;
 import io.carillon.record.SelectedMember;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionSaved;
@@ -64,6 +65,11 @@ public final class DurableSession {
     /** Takes back a stored exchange. */
     public void restore(int packetId, InboundRow exchange) {
         inbound.restore(packetId, exchange);
+    }
+
+    /** Restores a stored refusal. */
+    public void restore(int packetId, RefusalRow refusal) {
+        inbound.restore(packetId, refusal);
     }
 
     public SessionRow row() {
@@ -168,8 +174,8 @@ public final class DurableSession {
      * @return the exchange under which to route it, or null if there is nothing to route
      */
     public Inbound.@Nullable Exchange publish(
-            Publish packet, List<SelectedMember> picks, Effects effects) {
-        return inbound.publish(packet, picks, effects);
+            Publish packet, List<SelectedMember> picks, long nowMillis, Effects effects) {
+        return inbound.publish(packet, picks, nowMillis, effects);
     }
 
     /** The message of an exchange is stored, or refused. */

@@ -1,5 +1,6 @@
 package io.carillon.session;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
@@ -7,6 +8,7 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.InboundRow;
 import io.carillon.record.PublishSequence;
+import io.carillon.record.RefusalRow;
 import io.carillon.record.SelectedMember;
 import io.carillon.record.ShardRecord.InboundCompleted;
 import io.carillon.record.ShardRecord.InboundReceived;
@@ -14,18 +16,26 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The QoS 2 messages that a durable client sends and that are not complete. Each is numbered, so
- * that a PUBLISH sent again after a crash is routed under the same number and stored once.
+ * that a PUBLISH sent again after a crash, or after a full queue refused it, is routed under the
+ * same number and stored once.
  */
 public final class Inbound {
+    /** The outcome of routing when a sink's queue is full. */
+    public static final ReasonCode SINK_FULL = ReasonCode.SERVER_BUSY;
+
     private final long session;
     private final Map<Integer, Exchange> exchanges = new HashMap<>();
     private final ArrayDeque<Exchange> unanswered = new ArrayDeque<>();
     private long bytes;
     private long lastNumber;
+
+    /** Null until a message is refused. */
+    private @Nullable RefusedPublishes refused;
 
     /** How many were taken back and did not come again yet. */
     private int restored;
@@ -45,11 +55,21 @@ public final class Inbound {
         private @Nullable ReasonCode outcome;
         private boolean waiting;
         private boolean restored;
+        private boolean retry;
+        private long receivedMillis;
+
+        /** Held until PUBREC, since a refusal needs its fingerprint. */
+        private @Nullable Message message;
 
         private Exchange(int packetId, PublishSequence sequence, List<SelectedMember> picks) {
             this.packetId = packetId;
             this.sequence = sequence;
             this.picks = picks;
+        }
+
+        /** True if the message was refused before, and only sinks can still lack it. */
+        public boolean isRetry() {
+            return retry;
         }
 
         /** What the message is called when it is routed. */
@@ -78,6 +98,17 @@ public final class Inbound {
         lastNumber = Math.max(lastNumber, number);
     }
 
+    void restore(int packetId, RefusalRow row) {
+        refused().restore(packetId, row);
+    }
+
+    private RefusedPublishes refused() {
+        if (refused == null) {
+            refused = new RefusedPublishes(session);
+        }
+        return refused;
+    }
+
     private void open(Exchange exchange) {
         exchanges.put(exchange.packetId, exchange);
         bytes += SessionBytes.ofExchange(exchange.picks);
@@ -94,7 +125,7 @@ public final class Inbound {
 
     /** What they take, as {@link SessionBytes} reckons. */
     long bytes() {
-        return bytes;
+        return bytes + (refused == null ? 0 : refused.bytes());
     }
 
     /** How many exchanges are open. */
@@ -114,12 +145,13 @@ public final class Inbound {
      * @return the exchange if the message must be routed; null if it was, or is being, and PUBREC
      *     is all that is due [MQTT-4.3.3-10]
      */
-    @Nullable Exchange publish(Publish packet, List<SelectedMember> picks, Effects effects) {
+    @Nullable Exchange publish(
+            Publish packet, List<SelectedMember> picks, long nowMillis, Effects effects) {
         Exchange known = exchanges.get(packet.packetId());
         if (known != null && known.waiting) {
             return null; // its first routing will answer, in its turn
         }
-        Exchange exchange = known;
+        Exchange exchange = known != null ? known : retry(packet, nowMillis, effects);
         if (exchange == null) {
             dropRestored(effects);
             PublishSequence sequence = new PublishSequence(session, ++lastNumber, packet.dup());
@@ -128,7 +160,9 @@ public final class Inbound {
             open(exchange);
             effects.append(new InboundReceived(session, packet.packetId(), row));
         }
-        if (exchange.restored) {
+        exchange.message = packet.message();
+        exchange.receivedMillis = nowMillis;
+        if (exchange.restored || exchange.retry) {
             lastAgain = Math.max(lastAgain, exchange.sequence.number());
         }
         cameAgain(exchange);
@@ -138,6 +172,34 @@ public final class Inbound {
             answer(effects); // a repeat: not before those that came earlier
             return null;
         }
+        return exchange;
+    }
+
+    /**
+     * Reopens the exchange of a refused message; null if the packet is a new message. The refusal
+     * remains its stored form until PUBREL.
+     */
+    private @Nullable Exchange retry(Publish packet, long nowMillis, Effects effects) {
+        if (refused == null) {
+            return null;
+        }
+        RefusalRow row = refused.find(packet);
+        if (row == null) {
+            refused.superseded(packet, nowMillis, effects);
+            return null;
+        }
+        refused.add(
+                packet.packetId(),
+                new RefusalRow(row.number(), row.fingerprint(), nowMillis, row.sinkFull()),
+                effects);
+        Exchange exchange =
+                new Exchange(
+                        packet.packetId(),
+                        new PublishSequence(session, row.number(), true),
+                        List.of());
+        exchange.retry = true;
+        exchange.outcome = row.sinkFull() ? null : ReasonCode.QUOTA_EXCEEDED;
+        open(exchange);
         return exchange;
     }
 
@@ -151,7 +213,7 @@ public final class Inbound {
     /**
      * Numbers reach shards upwards only: one that has a higher number takes a message for known. So
      * once there is one, what has not come again is numbered anew when it does. That happens if a
-     * message was refused, and neither the client nor the next leader heard of it.
+     * message could not be stored, and neither the client nor the next leader heard of it.
      *
      * <p>Not what stands before a message that has come again: they come in their order, so that
      * one was answered, though the client may not have read it.
@@ -190,23 +252,49 @@ public final class Inbound {
             unanswered.remove();
             first.waiting = false;
             if (answer.isError() && first.equals(exchanges.get(first.packetId))) {
-                close(first.packetId);
-                effects.append(new InboundCompleted(session, first.packetId));
+                fail(first, answer, effects);
             }
+            first.message = null;
             effects.sendAfterCommit(new Pubrec(first.packetId, answer)); // [MQTT-4.3.3-8]
         }
+    }
+
+    /**
+     * Only a full queue's refusal keeps the message's number. After a storage error no shard has a
+     * record of what it missed, and a later number would make the retransmission look like a
+     * duplicate.
+     */
+    private void fail(Exchange exchange, ReasonCode error, Effects effects) {
+        close(exchange.packetId);
+        if (exchange.retry) {
+            return;
+        }
+        if (error != SINK_FULL && error != ReasonCode.QUOTA_EXCEEDED) {
+            effects.append(new InboundCompleted(session, exchange.packetId));
+            return;
+        }
+        RefusalRow row =
+                new RefusalRow(
+                        exchange.sequence.number(),
+                        RefusedPublishes.fingerprint(Objects.requireNonNull(exchange.message)),
+                        exchange.receivedMillis,
+                        error == SINK_FULL);
+        refused().add(exchange.packetId, row, effects);
     }
 
     /** PUBREL: the identifier is free again [MQTT-4.3.3-11] [MQTT-4.3.3-12]. */
     void pubrel(Pubrel packet, Effects effects) {
         int packetId = packet.packetId();
         Exchange exchange = close(packetId);
-        if (exchange == null) {
+        boolean wasRefused = refused != null && refused.forget(packetId, effects);
+        if (exchange == null && !wasRefused) {
             effects.send(new Pubcomp(packetId, ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
             return;
         }
-        cameAgain(exchange);
-        effects.append(new InboundCompleted(session, packetId));
+        if (exchange != null) {
+            cameAgain(exchange);
+            effects.append(new InboundCompleted(session, packetId));
+        }
         effects.sendAfterCommit(new Pubcomp(packetId));
     }
 }

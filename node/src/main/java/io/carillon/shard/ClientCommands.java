@@ -157,7 +157,7 @@ final class ClientCommands {
         boolean isNew = !session.inbound().knows(packet.packetId());
         SharedSelection chosen =
                 isNew ? shard.publisher().get().choose(topic(packet)) : SharedSelection.NONE;
-        Inbound.Exchange exchange = session.publish(packet, chosen.picks(), effects);
+        Inbound.Exchange exchange = session.publish(packet, chosen.picks(), shard.now(), effects);
         if (exchange == null) {
             return;
         }
@@ -172,7 +172,10 @@ final class ClientCommands {
                         exchange.sequence(),
                         packet.retain() || namesUser ? client.principal : null);
         Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
-        Runnable route = () -> shard.publisher().get().publish(publication, selection, receipt);
+        Runnable route =
+                exchange.isRetry()
+                        ? () -> shard.publisher().get().retry(publication, receipt)
+                        : () -> shard.publisher().get().publish(publication, selection, receipt);
         if (shard.settings().isClustered()) {
             // Or the next leader might number it otherwise, or choose others.
             shard.journal().whenDurable(route);

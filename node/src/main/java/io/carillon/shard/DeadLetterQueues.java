@@ -3,7 +3,7 @@ package io.carillon.shard;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.record.Queued;
-import io.carillon.session.QueueSize;
+import io.carillon.shard.api.DeadLetterCount;
 import io.carillon.shard.api.SinkSession;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +40,7 @@ public final class DeadLetterQueues {
         this.shards = shards;
     }
 
-    public CompletableFuture<QueueSize> size(SinkSession queue) {
+    public CompletableFuture<DeadLetterCount> size(SinkSession queue) {
         return call(queue, leader -> leader.size(queue));
     }
 

@@ -8,6 +8,7 @@ import io.carillon.session.Outbox;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.DeadLetterQueues.Move;
 import io.carillon.shard.DeadLetterQueues.Progress;
+import io.carillon.shard.api.DeadLetterCount;
 import io.carillon.shard.api.DeadLetterSession;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.lifecycle.Sessions;
@@ -39,9 +40,13 @@ final class LeaderDeadLetters {
         this.sessions = sessions;
     }
 
-    QueueSize size(SinkSession queue) {
+    DeadLetterCount size(SinkSession queue) {
         Client letters = find(queue);
-        return letters == null ? new QueueSize(0, 0, 0) : outbox(letters).size();
+        if (letters == null) {
+            return new DeadLetterCount(0, 0);
+        }
+        QueueSize size = outbox(letters).size();
+        return new DeadLetterCount(size.messages(), size.bytes());
     }
 
     long endSeq(SinkSession queue) {

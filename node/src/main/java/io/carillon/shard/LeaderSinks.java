@@ -83,6 +83,10 @@ final class LeaderSinks {
                         : stored.session.with(wanted.holdsBack(), stored.session.paused());
         Client client = sessions.save(now);
         DurableSession session = client.requireSubscriber().session();
+        if (subscriptions.stream()
+                .anyMatch(each -> !session.subscriptions().containsKey(each.filter().text()))) {
+            session.subscriptions().values().forEach(each -> queue(now).covered.add(each.filter()));
+        }
         List<String> stale = new ArrayList<>(session.subscriptions().keySet());
         subscriptions.forEach(each -> stale.remove(each.filter().text()));
         commands.subscribe(

@@ -12,9 +12,9 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
-import io.carillon.session.QueueSize;
 import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.DeadLetterQueues.Move;
+import io.carillon.shard.api.DeadLetterCount;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.sink.api.SinkMessage;
@@ -77,7 +77,7 @@ final class DeadLetters {
     }
 
     /** Decides which messages are stored and which dropped; stops at the first that has to wait. */
-    private List<Move> plan(List<Rejected> rejected, QueueSize stored) {
+    private List<Move> plan(List<Rejected> rejected, DeadLetterCount stored) {
         SinkConfig.DeadLetterLimits limits = sink.config().deadLetterLimits();
         List<Move> moves = new ArrayList<>();
         long bytes = stored.bytes();

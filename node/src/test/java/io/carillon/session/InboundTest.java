@@ -24,7 +24,7 @@ class InboundTest {
     private Exchange publish(int packetId, boolean dup) {
         Message message = Message.of(Topic.of("t"), new byte[1]);
         Publish packet = new Publish(message, QoS.EXACTLY_ONCE, false, dup, packetId);
-        return bench.session.publish(packet, List.of(), bench);
+        return bench.session.publish(packet, List.of(), bench.nowMillis, bench);
     }
 
     private List<String> routed(Exchange exchange, ReasonCode outcome) {
@@ -161,5 +161,36 @@ class InboundTest {
                         "received #3 as 12"),
                 bench.takeRecords());
         assertEquals(3, bench.session.inbound().open());
+    }
+
+    @Test
+    void aRefusalOutlivesRetransmissionsAndExpiresWithLaterNewMessages() {
+        routed(publish(1, false), Inbound.SINK_FULL);
+        bench.nowMillis += RefusedPublishes.SETTLED_MILLIS;
+        routed(publish(2, true), ReasonCode.SUCCESS);
+        Exchange retry = publish(1, true);
+        assertEquals(1, retry.sequence().number());
+        routed(retry, Inbound.SINK_FULL);
+        publish(3, false);
+        assertEquals(1, bench.refusals.size());
+
+        bench.nowMillis += RefusedPublishes.SETTLED_MILLIS;
+        publish(4, false);
+        assertEquals(0, bench.refusals.size());
+    }
+
+    @Test
+    void refusalsAreBounded() {
+        for (int id = 1; id <= RefusedPublishes.COUNT_MAX + 5; id++) {
+            routed(publish(id, false), ReasonCode.QUOTA_EXCEEDED);
+        }
+        assertEquals(RefusedPublishes.COUNT_MAX, bench.refusals.size());
+        assertEquals(6, bench.refusals.firstKey());
+    }
+
+    @Test
+    void aStorageErrorDoesNotKeepTheNumber() {
+        routed(publish(1, false), ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+        assertEquals(2, publish(1, true).sequence().number());
     }
 }

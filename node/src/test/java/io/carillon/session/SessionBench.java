@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.InboundRow;
 import io.carillon.record.Principal;
 import io.carillon.record.Queued;
+import io.carillon.record.RefusalRow;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.InboundCompleted;
@@ -35,6 +36,7 @@ final class SessionBench implements QueueStore, Effects {
     QueueLimits limits;
     final TreeMap<Long, Queued> stored = new TreeMap<>();
     final TreeMap<Integer, InboundRow> inbound = new TreeMap<>();
+    final TreeMap<Integer, RefusalRow> refusals = new TreeMap<>();
     private long lastNumber;
     private final List<Packet> sent = new ArrayList<>();
     private final List<String> records = new ArrayList<>();
@@ -145,6 +147,7 @@ final class SessionBench implements QueueStore, Effects {
         session = DurableSession.restored(row(connected, sentSeq), this, limits);
         session.restore(lastNumber);
         inbound.forEach(session::restore);
+        refusals.forEach(session::restore);
     }
 
     List<String> take() {
@@ -177,6 +180,11 @@ final class SessionBench implements QueueStore, Effects {
                 inbound.remove(completed.packetId());
                 records.add("completed #" + completed.packetId());
             }
+            case ShardRecord.InboundRefused refused -> {
+                inbound.remove(refused.packetId());
+                refusals.put(refused.packetId(), refused.row());
+            }
+            case ShardRecord.RefusalForgotten forgotten -> refusals.remove(forgotten.packetId());
             case SessionSaved saved -> records.add("saved");
             case SubscriptionSaved saved -> records.add("subscribed " + saved.subscription());
             case SubscriptionRemoved removed -> records.add("unsubscribed " + removed.filter());

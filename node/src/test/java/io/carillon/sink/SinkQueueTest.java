@@ -16,6 +16,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
@@ -276,5 +277,37 @@ final class SinkQueueTest {
     void noClientCanHaveTheIdOfAQueue() throws Exception {
         start();
         assertThrows(ConnectRefused.class, () -> node.connect("$sink/s/0", MqttVersion.V5));
+    }
+
+    @Test
+    void subscribersGetAMessageOnceThatAFullSinkRefusedSeveralTimes() throws Exception {
+        start("queue.maxMessages=1");
+        pause();
+        node.publish("a/1", "filler");
+        RawClient reader = node.connect("reader", MqttVersion.V5);
+        reader.subscribe("a/#", QoS.AT_MOST_ONCE);
+        try (RawClient device = RawClient.durable("till", MqttVersion.V3_1_1)) {
+            for (int attempt = 0; attempt < 3; attempt++) {
+                device.connect(node.address());
+                device.connection()
+                        .send(new Publish(MESSAGE, QoS.EXACTLY_ONCE, false, attempt > 0, 1));
+                device.connection().expectClosed();
+            }
+            resume();
+            node.awaitCtl("passing +0 +1", "sink", "list");
+            device.connect(node.address());
+            device.connection().send(new Publish(MESSAGE, QoS.EXACTLY_ONCE, false, true, 1));
+            device.connection().expect(Pubrec.class);
+        }
+        node.awaitCtl("passing +0 +2", "sink", "list");
+        node.publish("a/1", "end");
+
+        assertEquals(List.of("filler", "x", "end"), service.bodies(3));
+        for (String expected : List.of("x", "end")) {
+            assertEquals(
+                    expected,
+                    new String(
+                            reader.connection().expect(Publish.class).message().payload(), UTF_8));
+        }
     }
 }

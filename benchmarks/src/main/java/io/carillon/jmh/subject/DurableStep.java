@@ -67,7 +67,7 @@ public class DurableStep {
 
     @Benchmark
     public long fromClientQos2() {
-        Exchange exchange = session.publish(incoming, List.of(), shard);
+        Exchange exchange = session.publish(incoming, List.of(), 0, shard);
         if (exchange == null) {
             throw new IllegalStateException("the exchange before is not over");
         }

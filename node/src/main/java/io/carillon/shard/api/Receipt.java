@@ -1,6 +1,7 @@
 package io.carillon.shard.api;
 
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.Inbound;
 
 /**
  * Told once when a publication is stored everywhere it must be, or why it is not. Called on any
@@ -12,7 +13,7 @@ public interface Receipt {
      * The outcome if a sink's queue is full. Unlike {@code QUOTA_EXCEEDED} it is never answered as
      * a success, also not in MQTT 3.x.
      */
-    ReasonCode SINK_FULL = ReasonCode.SERVER_BUSY;
+    ReasonCode SINK_FULL = Inbound.SINK_FULL;
 
     /**
      * The outcome.

@@ -28,6 +28,15 @@ public interface ShardRouter {
      */
     void publish(Publication publication, SharedSelection selection, Receipt receipt);
 
+    /**
+     * Routes a numbered publication again that a full sink refused. Shards recognize the number,
+     * and queue it only for sinks that lack it. It is neither retained again nor given to shared
+     * subscriptions. Any thread.
+     *
+     * @param receipt always told, perhaps before the call returns
+     */
+    void retry(Publication publication, Receipt receipt);
+
     /** Chooses another member of a shared subscription, by what is known now. Any thread. */
     SharedSelection choose(TopicFilter sharedFilter);
 

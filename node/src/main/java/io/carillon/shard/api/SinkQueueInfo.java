@@ -1,6 +1,5 @@
 package io.carillon.shard.api;
 
-import io.carillon.session.QueueSize;
 import java.util.List;
 
 /**
@@ -18,4 +17,4 @@ public record SinkQueueInfo(
         long oldestMillis,
         long dropped,
         long refused,
-        QueueSize deadLetters) {}
+        DeadLetterCount deadLetters) {}

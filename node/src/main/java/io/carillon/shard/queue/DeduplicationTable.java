@@ -42,6 +42,7 @@ public final class DeduplicationTable {
     public static final int STEADY_TICKS = 600;
 
     private final ShardContext shard;
+    private final SinkRefusals sinkRefusals;
     private final byte[] first;
     private byte[] from;
     private int ticks;
@@ -56,6 +57,7 @@ public final class DeduplicationTable {
 
     public DeduplicationTable(ShardContext shard) {
         this.shard = shard;
+        this.sinkRefusals = new SinkRefusals(shard);
         this.first = Keys.shard(shard.number());
         this.from = first;
     }
@@ -163,6 +165,11 @@ public final class DeduplicationTable {
     /** What was taken last was not stored: only what is stored is known. */
     public void forget() {
         sources.clear();
+        sinkRefusals.invalidate();
+    }
+
+    SinkRefusals sinkRefusals() {
+        return sinkRefusals;
     }
 
     private void learn(PublishSource source, TakenNumbers taken) {

@@ -28,6 +28,7 @@ public final class QueueWriter {
     private final ShardContext shard;
     private final SendScheduler scheduler;
     private final DeduplicationTable deduplication;
+    private final SinkRefusals sinkRefusals;
 
     /** What waits for the newest record, if anything that was queued does. */
     private @Nullable Waiting waiting;
@@ -39,6 +40,7 @@ public final class QueueWriter {
         this.shard = shard;
         this.scheduler = scheduler;
         this.deduplication = deduplication;
+        this.sinkRefusals = deduplication.sinkRefusals();
     }
 
     /** A receiver with the place of its message. */
@@ -81,7 +83,10 @@ public final class QueueWriter {
             return;
         }
         Target member = sharedMember(targets);
-        if (isKnown(publication, sharedFilter(member), receipt)) {
+        PublishSequence sequence = publication.sequence();
+        sinkRefusals.prepare();
+        if (sequence != null && deduplication.isKnown(sequence, sharedFilter(member))) {
+            repeat(publication, sequence, targets, receipt);
             return;
         }
         if (member != null && isGone(member)) {
@@ -89,7 +94,6 @@ public final class QueueWriter {
             redispatch(publication, filter, member.subscriber().clientId(), receipt);
             return;
         }
-        PublishSequence sequence = publication.sequence();
         if (!hasRoom()) {
             shard.metrics().refused.increment();
             refused(publication, targets);
@@ -109,15 +113,51 @@ public final class QueueWriter {
                 }
             }
         }
-        if (placing.placed.isEmpty()) {
-            tell(receipt, placing.outcome);
-            return;
-        }
-        if (sequence != null && placing.outcome != Receipt.SINK_FULL) { // else it has to come again
+        if (sequence != null && placing.needsRecord()) {
             shard.queues().add(deduplication.takes(sequence, sharedFilter(member)));
         }
-        shard.metrics().queued.add(placing.placed.size());
-        await(placing.placed, new Told(placing.receipt, placing.outcome));
+        placing.finish();
+    }
+
+    /** The shard has seen this publication: only sinks that refused it get it now. */
+    private void repeat(
+            Publication publication,
+            PublishSequence sequence,
+            Targets targets,
+            @Nullable Receipt receipt) {
+        List<DurableSubscriber> lacking = new ArrayList<>(0);
+        targets.forEach(
+                target -> {
+                    if (target.subscriber() instanceof DurableSubscriber subscriber
+                            && hasRefused(subscriber, sequence)) {
+                        lacking.add(subscriber);
+                    }
+                });
+        if (lacking.isEmpty()) {
+            shard.metrics().duplicates.increment();
+            tell(receipt, ReasonCode.SUCCESS);
+            return;
+        }
+        if (!hasRoom()) {
+            shard.metrics().refused.increment();
+            done(receipt, shard.journal().failure());
+            return;
+        }
+        shard.queues().begin(publication.message(), false, false);
+        Placing placing = new Placing(publication, lacking.size(), receipt);
+        for (DurableSubscriber subscriber : lacking) {
+            SinkQueue sink = Objects.requireNonNull(subscriber.sink());
+            sinkRefusals.set(sequence, sink.session, false);
+            placing.add(sink, subscriber);
+        }
+        placing.finish();
+    }
+
+    private boolean hasRefused(DurableSubscriber subscriber, PublishSequence sequence) {
+        SinkQueue sink = subscriber.sink();
+        return sink != null
+                && !subscriber.session().ended()
+                && sinkRefusals.contains(sequence, sink.session);
     }
 
     /** One publication on its way into the queues. */
@@ -131,6 +171,21 @@ public final class QueueWriter {
             this.publication = publication;
             this.placed = new ArrayList<>(receivers);
             this.receipt = receipt;
+        }
+
+        /** True if it was queued, or a sink's refusal of it is stored. */
+        boolean needsRecord() {
+            return !placed.isEmpty()
+                    || (outcome == Receipt.SINK_FULL && publication.sequence() != null);
+        }
+
+        void finish() {
+            if (needsRecord()) {
+                shard.metrics().queued.add(placed.size());
+                await(placed, new Told(receipt, outcome));
+            } else {
+                tell(receipt, outcome);
+            }
         }
 
         void add(Target target, DurableSubscriber subscriber) {
@@ -163,6 +218,10 @@ public final class QueueWriter {
                 sink.refusing = true;
                 sink.refused++;
                 outcome = Receipt.SINK_FULL;
+                PublishSequence sequence = publication.sequence();
+                if (sequence != null) {
+                    sinkRefusals.set(sequence, sink.session, true);
+                }
             } else {
                 sink.dropped++;
             }

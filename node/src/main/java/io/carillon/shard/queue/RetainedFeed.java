@@ -18,6 +18,7 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
+import io.carillon.topic.TopicSets;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -97,7 +98,10 @@ public final class RetainedFeed implements Client.Feed {
         if (subscriptions.isEmpty()) {
             return;
         }
-        if (seen.size() >= (reading || client.isConnected() ? SEEN_MAX : SEEN_AWAY_MAX)) {
+        if (seen.size()
+                >= (reading || client.isConnected() || client.sink() != null
+                        ? SEEN_MAX
+                        : SEEN_AWAY_MAX)) {
             seen.clear();
             outdated = true;
         }
@@ -166,7 +170,11 @@ public final class RetainedFeed implements Client.Feed {
     }
 
     private void finish() {
-        subscriptions.remove();
+        Subscription finished = subscriptions.remove();
+        SinkQueue sink = client.sink();
+        if (sink != null) {
+            sink.covered.add(finished.filter());
+        }
         beginAnew();
     }
 
@@ -180,7 +188,9 @@ public final class RetainedFeed implements Client.Feed {
     }
 
     private void beginAnew() {
-        seen.clear();
+        if (client.sink() == null) { // a sink gets a message once, whichever filter finds it
+            seen.clear();
+        }
         query = null;
         missedTopic = null;
     }
@@ -263,7 +273,10 @@ public final class RetainedFeed implements Client.Feed {
     private void queue(RetainedRow row, SinkQueue sink) {
         Author author = row.author();
         String publisher = author == null ? null : author.clientId();
-        if (!sink.session.takes(row.message().topic(), publisher)) {
+        Topic topic = row.message().topic();
+        if (!sink.session.takes(topic, publisher)
+                || sink.covered.stream()
+                        .anyMatch(filter -> TopicSets.matches(filter.text(), topic.name()))) {
             return;
         }
         shard.queues().begin(row.message(), false, false);

@@ -1,10 +1,13 @@
 package io.carillon.shard.state;
 
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SinkSession;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a leader knows of a sink's queue beyond its session. On the shard's loop. */
@@ -17,6 +20,12 @@ public final class SinkQueue {
      * From a full queue until it is no longer crowded, so that no message overtakes a refused one.
      */
     public boolean refusing;
+
+    /**
+     * Filters whose topics the sink has already received: a new filter skips their retained
+     * messages.
+     */
+    public final Set<TopicFilter> covered = new HashSet<>();
 
     private final List<Receipt> held = new ArrayList<>();
     private @Nullable Runnable reader;

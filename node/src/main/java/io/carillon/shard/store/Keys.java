@@ -46,6 +46,20 @@ public final class Keys {
         return ByteBuffer.allocate(10).putLong(session).putShort((short) packetId).array();
     }
 
+    /**
+     * Extends the key of packet identifier 0, so earlier releases read a refusal as a sequence
+     * number that was used. As an open exchange it would swallow the next message with its
+     * identifier.
+     */
+    static byte[] refusal(long session, int packetId) {
+        return ByteBuffer.allocate(12).putLong(session).putInt(packetId).array();
+    }
+
+    /** The packet identifier in a refusal's key; 0 for the other keys of its space. */
+    static int refusedPacketIdOf(byte[] key) {
+        return key.length == 12 ? ByteBuffer.wrap(key).getInt(8) : 0;
+    }
+
     public static byte[] origin(int shard, long session, @Nullable String via) {
         byte[] text = via == null ? NONE : via.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(10 + text.length)

@@ -1,5 +1,6 @@
 package io.carillon.shard.store;
 
+import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
 import io.carillon.session.DurableSession;
@@ -52,7 +53,10 @@ public final class StateReader {
                 (key, value) -> {
                     DurableSession session = sessions.get(Keys.numberOf(key));
                     int packetId = Keys.packetIdOf(key);
-                    if (session != null && packetId == 0) {
+                    int refusedId = Keys.refusedPacketIdOf(key);
+                    if (session != null && refusedId != 0) {
+                        session.restore(refusedId, RefusalRow.decode(value));
+                    } else if (session != null && packetId == 0) {
                         session.restore(Rows.decodeNumber(value));
                     } else if (session != null) {
                         session.restore(packetId, Rows.decodeInbound(value));

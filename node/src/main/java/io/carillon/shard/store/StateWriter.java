@@ -3,6 +3,7 @@ package io.carillon.shard.store;
 import io.carillon.record.Chunk;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.DeduplicationRow;
+import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.Advance;
@@ -10,10 +11,12 @@ import io.carillon.record.ShardRecord.Combined;
 import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.InboundCompleted;
 import io.carillon.record.ShardRecord.InboundReceived;
+import io.carillon.record.ShardRecord.InboundRefused;
 import io.carillon.record.ShardRecord.OriginForgotten;
 import io.carillon.record.ShardRecord.QueuesChanged;
 import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.ShardRecord.References;
+import io.carillon.record.ShardRecord.RefusalForgotten;
 import io.carillon.record.ShardRecord.RetainedChanged;
 import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
@@ -48,6 +51,12 @@ public final class StateWriter {
                     batch.delete(
                             Spaces.INBOUND,
                             Keys.packetId(completed.session(), completed.packetId()));
+            case InboundRefused(long session, int packetId, RefusalRow row) -> {
+                batch.delete(Spaces.INBOUND, Keys.packetId(session, packetId));
+                batch.put(Spaces.INBOUND, Keys.refusal(session, packetId), row.encode());
+            }
+            case RefusalForgotten(long session, int packetId) ->
+                    batch.delete(Spaces.INBOUND, Keys.refusal(session, packetId));
             case OriginForgotten old ->
                     batch.delete(Spaces.ORIGINS, Keys.origin(shard, old.session(), old.via()));
             case RetainedChanged changed -> {

@@ -28,6 +28,11 @@ public class NoPublisher implements ShardRouter {
     }
 
     @Override
+    public void retry(Publication publication, Receipt receipt) {
+        publish(publication, receipt);
+    }
+
+    @Override
     public SharedSelection choose(TopicFilter sharedFilter) {
         throw new AssertionError("no shared subscription is in play: " + sharedFilter);
     }

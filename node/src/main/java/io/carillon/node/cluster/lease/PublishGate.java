@@ -95,6 +95,15 @@ public final class PublishGate implements ShardRouter, MessageRouter {
     }
 
     @Override
+    public void retry(Publication publication, Receipt receipt) {
+        if (isFree()) {
+            router.retry(publication, receipt);
+        } else {
+            hold(publication, () -> router.retry(publication, receipt), receipt);
+        }
+    }
+
+    @Override
     public SharedSelection choose(TopicFilter sharedFilter) {
         return router.choose(sharedFilter);
     }

@@ -1,0 +1,4 @@
+package io.carillon.shard.api;
+
+/** The size of one dead-letter queue. */
+public record DeadLetterCount(long messages, long bytes) {}
