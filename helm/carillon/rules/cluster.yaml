@@ -61,6 +61,18 @@ groups:
             The log of {{ $labels.node }} names the shard and what is known. A copy that a majority does not have is filled anew
             by itself. If no host lost power or was restored from a snapshot, look for errors of its disk and memory.
 
+      - alert: CarillonNodeSlow
+        expr: carillon_cluster_slow == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node }} is much slower than the others"
+          description: "It has transferred its shard leaderships, so the other nodes carry more load. Its own clients still see high latency."
+          runbook: >-
+            Check the node's CPU limit, garbage collection, swapping and network. To move its clients, run carillonctl node drain.
+            It leads shards again automatically once it has recovered.
+
       - alert: CarillonLeadersChange
         expr: sum by (job) (increase(carillon_shards_elections_won_total[30m])) > 3 * max by (job) (carillon_shards_held)
         labels:

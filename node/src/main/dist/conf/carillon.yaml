@@ -310,6 +310,8 @@ cluster:
   #compareEvery: 1h
   # Longest time that a stopping node hands its shards on; part of node.shutdownTimeout
   #drainTimeout: 20s
+  # How long a node may be unresponsive; election, link and lease timeouts scale with it
+  #failureTimeout: 5s
   # How long clients stay connected once less than the majority is in reach
   #minorityGrace: 3s
   # HOST:PORT at which nodes find each other; plain text, so a network of their own

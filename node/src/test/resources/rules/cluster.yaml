@@ -108,3 +108,16 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonLeadersChange", alertstate="firing", job="busy", severity="warning"}', value: 1}
+
+  - name: a node that stays slow
+    interval: 1m
+    input_series:
+      - series: carillon_cluster_slow{job="c", node="a"}
+        values: 0x8 1x2
+      - series: carillon_cluster_slow{job="c", node="b"}
+        values: 1x10
+    promql_expr_test:
+      - eval_time: 10m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonNodeSlow", alertstate="firing", job="c", node="b", severity="warning"}', value: 1}

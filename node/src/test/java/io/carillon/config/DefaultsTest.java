@@ -56,6 +56,7 @@ final class DefaultsTest {
             cluster.discovery SEEDS
             cluster.drainTimeout 20000
             cluster.enabled false
+            cluster.failureTimeout 5000
             cluster.fillBytesPerSecond 33554432
             cluster.kubernetes.url https://kubernetes.default.svc
             cluster.minorityGrace 3000

@@ -1,5 +1,6 @@
 package io.carillon.simulation;
 
+import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.PeerLinks;
@@ -116,7 +117,8 @@ final class Running {
                 NodeSettings.GRACE_MILLIS,
                 NodeSettings.SHUTDOWN_DELAY_MILLIS,
                 8L << 20,
-                64L << 20);
+                64L << 20,
+                FailureTimeout.DEFAULT);
     }
 
     /** Tasks that threw, and copies of shards that differed. */

@@ -45,6 +45,13 @@ public final class Lease implements HeartbeatPayload, Executor {
 
     private final long startMillis;
     private final List<Runnable> waiting = new ArrayList<>();
+
+    /** The shortest terms in the view: a promise lasts only as long as its giver is configured. */
+    private LeaseTerms relied;
+
+    private long inheritedMillis;
+    private volatile long longestTermMillis;
+
     private View view;
     private boolean resumed;
 
@@ -76,6 +83,8 @@ public final class Lease implements HeartbeatPayload, Executor {
         this.loop = loop;
         this.monotonicMillis = monotonicMillis;
         this.terms = terms;
+        this.relied = terms;
+        this.inheritedMillis = terms.millis();
         this.promises = new Promises(terms);
         this.standing = standing;
         this.startMillis = nowMillis();
@@ -139,7 +148,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         long now = nowMillis();
         return view.names().stream()
                 .filter(node -> !node.equals(self))
-                .filter(node -> endMillis(agreed.get(node), terms.millis()) <= now)
+                .filter(node -> endMillis(agreed.get(node), relied.millis()) <= now)
                 .map(NodeId::name)
                 .sorted()
                 .collect(Collectors.joining(", "));
@@ -154,7 +163,7 @@ public final class Lease implements HeartbeatPayload, Executor {
     public void resume(Runnable before) {
         loop.assertInside();
         look();
-        if (!resumed && !given && untilMillis(terms.millis()) > nowMillis()) {
+        if (!resumed && !given && untilMillis(relied.millis()) > nowMillis()) {
             before.run();
             resumed = true;
             LOG.info("all nodes in reach know of this one");
@@ -213,6 +222,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         }
         if (!now.equals(view)) {
             view = now;
+            compareTerms();
             discord.changed(now, self, nowMillis());
             agreed.clear();
             settle();
@@ -242,7 +252,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         discord.said(peer, word, view, now);
         promises.pass(now);
         // What an earlier start of this node has promised is not known.
-        boolean mayOwe = now - startMillis < terms.millis() && !view.isWhole() && !isFirstStart();
+        boolean mayOwe = now - startMillis < inheritedMillis && !view.isWhole() && !isFirstStart();
         if (word != view.word()
                 || !view.has(peer, incarnation)
                 || mayOwe
@@ -263,8 +273,34 @@ public final class Lease implements HeartbeatPayload, Executor {
         }
     }
 
+    /** An earlier start of this node may have made promises for so long. */
+    public void inherit(long termMillis) {
+        loop.assertInside();
+        inheritedMillis = Math.max(inheritedMillis, termMillis);
+    }
+
+    /** The longest term on which another node may be relying. */
+    @AnyThread
+    public long longestTermMillis() {
+        return longestTermMillis;
+    }
+
+    private void compareTerms() {
+        relied = terms;
+        long longest =
+                nowMillis() - startMillis < inheritedMillis ? inheritedMillis : terms.millis();
+        for (Map.Entry<NodeId, Incarnation> node : view.nodes().entrySet()) {
+            LeaseTerms theirs =
+                    node.getKey().equals(self) ? terms : standing.termsOf(node.getValue());
+            relied = theirs.millis() < relied.millis() ? theirs : relied;
+            longest = Math.max(longest, theirs.millis());
+        }
+        longestTermMillis = longest;
+    }
+
     private void tick() {
         look();
+        compareTerms();
         settle();
         loop.schedule(TICK_MILLIS, this::tick);
     }
@@ -278,11 +314,11 @@ public final class Lease implements HeartbeatPayload, Executor {
             end();
             return;
         }
-        long until = untilMillis(terms.millis());
+        long until = untilMillis(relied.millis());
         if (resumed && until > now) {
             deadlineMillis = Math.max(deadlineMillis, until);
         }
-        if (resumed && untilMillis(terms.answerMillis()) > now) {
+        if (resumed && untilMillis(relied.answerMillis()) > now) {
             List<Runnable> answers = List.copyOf(waiting);
             waiting.clear();
             answers.forEach(Runnable::run);
@@ -311,7 +347,7 @@ public final class Lease implements HeartbeatPayload, Executor {
     }
 
     private long endMillis(@Nullable Long saidMillis, long termMillis) {
-        return saidMillis == null ? ENDED : saidMillis + termMillis - terms.marginMillis();
+        return saidMillis == null ? ENDED : saidMillis + termMillis - relied.marginMillis();
     }
 
     private boolean isFirstStart() {

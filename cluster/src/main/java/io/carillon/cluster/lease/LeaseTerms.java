@@ -1,5 +1,7 @@
 package io.carillon.cluster.lease;
 
+import io.carillon.cluster.FailureTimeout;
+
 /**
  * The durations for which nodes rely on each other.
  *
@@ -28,5 +30,13 @@ public record LeaseTerms(long millis, long answerMillis, long marginMillis) {
                             + " ms; the first has to be the longest, the last at least 1 and at"
                             + " most half of the second");
         }
+    }
+
+    /** The default terms, stretched. */
+    public static LeaseTerms of(FailureTimeout timeout) {
+        return new LeaseTerms(
+                timeout.scale(DEFAULT.millis),
+                timeout.scale(DEFAULT.answerMillis),
+                timeout.scale(DEFAULT.marginMillis));
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.cluster.lease;
 
+import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 
 /** The state of a node's peers, as the {@link Lease} asks for it. On its loop. */
@@ -21,4 +22,11 @@ public interface PeerStatus {
 
     /** What is asked of this node is asked anew: whom it counts on has changed. */
     void changed();
+
+    /**
+     * The terms for which that start of another node keeps its promises; the shortest if unknown.
+     */
+    default LeaseTerms termsOf(Incarnation peer) {
+        return LeaseTerms.DEFAULT;
+    }
 }

@@ -1,9 +1,11 @@
 package io.carillon.cluster.membership;
 
+import io.carillon.cluster.Incarnation;
 import io.carillon.loop.AnyThread;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -74,6 +76,16 @@ public final class CommonSettings {
                 .filter(value -> value != null && value.matches("\\d{1,9}"))
                 .mapToInt(Integer::parseInt)
                 .reduce(own, Math::max);
+    }
+
+    /**
+     * The value at that start of another node; empty if it is not a member or does not report one.
+     */
+    public Optional<String> at(Incarnation incarnation, String key) {
+        return others.stream()
+                .filter(card -> card.incarnation().equals(incarnation))
+                .findFirst()
+                .map(card -> card.settings().get(key));
     }
 
     /** Whether all nodes that are there tell theirs. */

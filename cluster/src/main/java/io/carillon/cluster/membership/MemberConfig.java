@@ -17,6 +17,7 @@ import com.hazelcast.spi.merge.DiscardMergePolicy;
 import com.hazelcast.splitbrainprotection.HeartbeatAware;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionFunction;
 import com.hazelcast.splitbrainprotection.SplitBrainProtectionOn;
+import io.carillon.cluster.FailureTimeout;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
@@ -42,17 +43,7 @@ final class MemberConfig {
                     Map.entry("hazelcast.jmx", "false"),
                     Map.entry("hazelcast.slow.operation.detector.enabled", "false"),
                     Map.entry("hazelcast.health.monitoring.level", "OFF"),
-
-                    // A hung node is out five to six seconds after its last heartbeat: longer than
-                    // a garbage collection or a busy neighbour takes, and not much longer than a
-                    // client waits for its CONNECT. A dead process is out when its sockets close.
                     Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
-                    Map.entry("hazelcast.max.no.heartbeat.seconds", "5"),
-                    // When the oldest hangs the next one asks the others, who come to suspect it up
-                    // to a second later and refuse until then. This is also the number of tries, of
-                    // which the first five take no time: too few, and it goes on without the
-                    // others.
-                    Map.entry("hazelcast.mastership.claim.timeout.seconds", "20"),
                     // Links that fail between some pairs only: the oldest node resolves it, once
                     // nobody has said anything new for so long. Both ends say it, a second apart.
                     Map.entry(
@@ -94,6 +85,7 @@ final class MemberConfig {
         config.setClusterName(settings.cluster());
         config.setInstanceName(settings.card().node() + "@" + settings.bind());
         PROPERTIES.forEach(config::setProperty);
+        timeouts(config, settings.failureTimeout());
         if (settings.discovery() instanceof Discovery.Kubernetes) {
             // Each look is a question to the API server, for as long as the cluster is there.
             config.setProperty("hazelcast.merge.next.run.delay.seconds", "10");
@@ -108,6 +100,17 @@ final class MemberConfig {
         config.addSplitBrainProtectionConfig(protection(isMajority));
         config.addMapConfig(maps());
         return config;
+    }
+
+    private static void timeouts(Config config, FailureTimeout timeout) {
+        long seconds = Math.ceilDiv(timeout.millis(), 1_000);
+        // For a hung node. A dead process is out when its sockets close.
+        config.setProperty("hazelcast.max.no.heartbeat.seconds", Long.toString(seconds));
+        // When the oldest hangs the next one asks the others, who suspect it a little later and
+        // refuse until then. This is also the number of tries, of which the first five take no
+        // time: too few, and it continues without the others.
+        config.setProperty(
+                "hazelcast.mastership.claim.timeout.seconds", Long.toString(4 * seconds));
     }
 
     /** One port, for members only: there is no endpoint for clients, REST or anything else. */

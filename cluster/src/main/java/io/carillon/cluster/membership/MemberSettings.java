@@ -1,5 +1,6 @@
 package io.carillon.cluster.membership;
 
+import io.carillon.cluster.FailureTimeout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,18 @@ public record MemberSettings(
         MemberCard card,
         HostPort bind,
         @Nullable HostPort publicAddress,
-        Discovery discovery) {
+        Discovery discovery,
+        FailureTimeout failureTimeout) {
+
+    /** With the default failure timeout. */
+    public MemberSettings(
+            String cluster,
+            MemberCard card,
+            HostPort bind,
+            @Nullable HostPort publicAddress,
+            Discovery discovery) {
+        this(cluster, card, bind, publicAddress, discovery, FailureTimeout.DEFAULT);
+    }
 
     public MemberSettings {
         if (cluster.isBlank()) {

@@ -15,6 +15,8 @@ import java.util.function.Supplier;
 final class LeaseNode implements PeerStatus {
     static final LeaseTerms TERMS = new LeaseTerms(5_000, 3_000, 250);
 
+    private final LeaseTerms terms;
+    private final Map<Incarnation, LeaseTerms> peerTerms = new HashMap<>();
     final NodeId id;
     final Incarnation start;
     final ManualClock clock = new ManualClock(1_000);
@@ -27,10 +29,15 @@ final class LeaseNode implements PeerStatus {
     int size = 3;
 
     LeaseNode(String name, long boot) {
+        this(name, boot, TERMS);
+    }
+
+    LeaseNode(String name, long boot, LeaseTerms terms) {
+        this.terms = terms;
         id = new NodeId(name);
         start = new Incarnation(new DiskId(0, name.hashCode()), boot, 17 * boot);
         countsOn.put(id, start);
-        lease = on(() -> new Lease(id, loop, clock::millis, TERMS, this));
+        lease = on(() -> new Lease(id, loop, clock::millis, terms, this));
     }
 
     void counts(LeaseNode... on) {
@@ -38,6 +45,7 @@ final class LeaseNode implements PeerStatus {
         countsOn.put(id, start);
         for (LeaseNode each : on) {
             countsOn.put(each.id, each.start);
+            peerTerms.put(each.start, each.terms);
         }
     }
 
@@ -110,4 +118,9 @@ final class LeaseNode implements PeerStatus {
 
     @Override
     public void changed() {}
+
+    @Override
+    public LeaseTerms termsOf(Incarnation peer) {
+        return peerTerms.getOrDefault(peer, TERMS);
+    }
 }

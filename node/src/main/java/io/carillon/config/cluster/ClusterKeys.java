@@ -99,6 +99,14 @@ public final class ClusterKeys {
                     "Longest time that a stopping node hands its shards on; part of"
                             + " node.shutdownTimeout");
 
+    public static final Key<Long> FAILURE_TIMEOUT =
+            KEYS.clusterWide(
+                    "cluster.failureTimeout",
+                    Units.millis("5s", "1m"),
+                    "5s",
+                    "How long a node may be unresponsive; election, link and lease timeouts scale"
+                            + " with it");
+
     public static final Key<Long> MINORITY_GRACE =
             KEYS.of(
                     "cluster.minorityGrace",

@@ -274,7 +274,7 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public long reattachMillis() {
-        return REATTACH_MILLIS;
+        return ClusterSetup.failureTimeout(setup.config()).scale(REATTACH_MILLIS);
     }
 
     /** The cluster opens those that this node has replicas of, once it is founded. */

@@ -6,6 +6,8 @@ import io.carillon.cluster.Voter;
 import io.carillon.cluster.interest.Interest;
 import io.carillon.cluster.interest.InterestSettings;
 import io.carillon.cluster.lease.Lease;
+import io.carillon.cluster.lease.LeaseTerms;
+import io.carillon.cluster.lease.StoredLeaseTerm;
 import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.MembersListener;
@@ -105,14 +107,20 @@ final class ClusterProtocols {
         routing = RouteProtocol.register(dispatcher, loop);
         parts.metrics().joined(members(), routing);
         announceLeaders();
+        LeaseTerms terms = LeaseTerms.of(settings.failureTimeout());
         leasing =
                 LeaseProtocol.register(
                         dispatcher,
                         settings.self(),
+                        terms,
                         host,
                         members(),
                         routing,
                         traffic.sessions()::doubt);
+        leasing.lease()
+                .inherit(
+                        StoredLeaseTerm.replace(
+                                host.store(), ClusterCore.SPACE, loop, terms.millis()));
         others = new OtherMembers(members(), parts.starts());
         connector = new PeerConnector(loop, host.links(), services.lookup(), this::greet);
         departed =
@@ -145,7 +153,7 @@ final class ClusterProtocols {
                         host);
         readiness = gateByLease();
         drain = new Drain(settings, sender, readiness, scaling);
-        health = new HealthProtocol(host, members(), readiness::isReady, 100);
+        health = new HealthProtocol(host, members(), readiness::isReady, settings.failureTimeout());
         parts.metrics().health(health);
     }
 

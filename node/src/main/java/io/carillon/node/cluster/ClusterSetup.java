@@ -1,5 +1,6 @@
 package io.carillon.node.cluster;
 
+import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.frame.LinkIdentity;
@@ -70,7 +71,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 Math.max(usual.earlierBodyBytesMax(), packetBytesMax),
                 usual.windowBytes(),
                 usual.callsMax(),
-                usual.silenceMillisMax(),
+                failureTimeout(config).scale(usual.silenceMillisMax()),
                 usual.redialMillisMin(),
                 usual.redialMillisMax());
     }
@@ -111,7 +112,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 card,
                 hostPort(config.addresses().bind()),
                 config.addresses().publicAddress().map(ClusterSetup::hostPort).orElse(null),
-                discovery(config.discovery()));
+                discovery(config.discovery()),
+                failureTimeout(config));
     }
 
     CoreSettings core() {
@@ -126,7 +128,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 config.get(ClusterKeys.MINORITY_GRACE),
                 config.get(NodeKeys.SHUTDOWN_DELAY),
                 config.memory().scaled(CONGESTED_BYTES),
-                config.memory().waitingBytesMax(WAITING_BYTES_MAX));
+                config.memory().waitingBytesMax(WAITING_BYTES_MAX),
+                failureTimeout(config));
     }
 
     BootstrapRules founding() {
@@ -156,7 +159,7 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
         MemoryBudget memory = config.memory();
         return new RaftSettings(
                 sync,
-                usual.timing(),
+                usual.timing().scaled(failureTimeout(config)),
                 new RaftSettings.Bounds(
                         memory.scaled(bounds.congestedBytes()),
                         memory.waitingBytesMax(bounds.uncommittedBytesMax()),
@@ -171,6 +174,10 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 new RaftSettings.Comparison(
                         config.get(ClusterKeys.COMPARE_EVERY),
                         usual.comparison().bytesPerSecond()));
+    }
+
+    static FailureTimeout failureTimeout(CarillonConfig config) {
+        return new FailureTimeout(config.get(ClusterKeys.FAILURE_TIMEOUT));
     }
 
     DrainSettings drain() {

@@ -1,6 +1,7 @@
 package io.carillon.node.cluster;
 
 import io.carillon.cluster.DiskId;
+import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.ownership.DrainSettings;
@@ -32,7 +33,8 @@ public record CoreSettings(
         long minorityGraceMillis,
         long shutdownDelayMillis,
         long congestedBytes,
-        long waitingBytesMax) {
+        long waitingBytesMax,
+        FailureTimeout failureTimeout) {
 
     NodePlacement placement() {
         return new NodePlacement(new Voter(self, disk), zone);

@@ -1,6 +1,7 @@
 package io.carillon.peers.route;
 
 import io.carillon.cluster.Epoch;
+import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.interest.Announcer;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,7 @@ public final class Routes implements RouteAnnouncer {
     private final Outgoing outgoing;
     private final TopicTrie trie;
     private @Nullable Interest interest;
+    private volatile LongSupplier leaseTermMillis = FailureTimeout.DEFAULT::millis;
     private Executor answers = Runnable::run;
 
     /**
@@ -89,6 +92,7 @@ public final class Routes implements RouteAnnouncer {
             InFlightWork prior,
             InterestSettings settings,
             Lease lease) {
+        leaseTermMillis = lease::longestTermMillis;
         return start(
                 start,
                 streams,
@@ -193,6 +197,11 @@ public final class Routes implements RouteAnnouncer {
     @Override
     public boolean isThere(long connection) {
         return presence.test(connection);
+    }
+
+    @Override
+    public FailureTimeout failureTimeout() {
+        return new FailureTimeout(leaseTermMillis.getAsLong());
     }
 
     private void reached(Runnable task) {

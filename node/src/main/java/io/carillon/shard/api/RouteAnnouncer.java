@@ -1,6 +1,7 @@
 package io.carillon.shard.api;
 
 import io.carillon.cluster.Epoch;
+import io.carillon.cluster.FailureTimeout;
 import io.carillon.loop.AnyThread;
 
 /**
@@ -75,4 +76,9 @@ public interface RouteAnnouncer {
      * @param connection what it is called, as in {@link AttachRequest#caller}
      */
     boolean isThere(long connection);
+
+    /** The longest failure timeout by which a node of the cluster may be running. */
+    default FailureTimeout failureTimeout() {
+        return FailureTimeout.DEFAULT;
+    }
 }

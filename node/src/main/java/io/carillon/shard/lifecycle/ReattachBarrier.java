@@ -43,7 +43,7 @@ public final class ReattachBarrier {
         answered.accept(false);
         shard.routeAnnouncer()
                 .awaitReattach(shard.number(), () -> shard.later(() -> answered(call)));
-        shard.schedule(TakeoverBarrier.MILLIS_MAX, () -> finish(call));
+        shard.schedule(TakeoverBarrier.millisMax(shard), () -> finish(call));
     }
 
     private void answered(int call) {

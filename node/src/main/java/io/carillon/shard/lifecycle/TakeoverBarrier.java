@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 final class TakeoverBarrier {
     /**
      * As long as a node that is out of reach may go on by its lease: this one finds that out and
-     * does not agree to it any more after 3.5 s, and what it has agreed to stands for 5 s.
+     * does not agree to it any more after 3.5 s, and what it has agreed to stands for 5 s, by
+     * default.
      */
-    static final long MILLIS_MAX = 9_000;
+    private static final long MILLIS_MAX = 9_000;
 
-    private static final int TICKS_MAX = (int) (MILLIS_MAX / 1_000) + 1;
     private static final long ANNOUNCE_MILLIS_MAX = 1_000;
 
     private static final long LOOK_MILLIS = 100;
@@ -49,6 +49,11 @@ final class TakeoverBarrier {
 
     TakeoverBarrier(ShardContext shard) {
         this.shard = shard;
+    }
+
+    /** How long an unreachable node may keep serving its connections. */
+    static long millisMax(ShardContext shard) {
+        return shard.routeAnnouncer().failureTimeout().scale(MILLIS_MAX);
     }
 
     /** A connection that was let in is told to close. */
@@ -131,10 +136,11 @@ final class TakeoverBarrier {
         if (formers.isEmpty()) {
             return;
         }
+        long ticksMax = Math.ceilDiv(millisMax(shard), 1_000) + 1;
         List<String> late = new ArrayList<>();
         formers.forEach(
                 (clientId, former) -> {
-                    if (++former.ticks >= TICKS_MAX) {
+                    if (++former.ticks >= ticksMax) {
                         late.add(clientId);
                     }
                 });

@@ -17,6 +17,7 @@ import io.carillon.cluster.membership.Discovery;
 import io.carillon.cluster.membership.HostPort;
 import io.carillon.cluster.membership.MemberSettings;
 import io.carillon.cluster.replication.SyncPolicy;
+import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.config.ConfigReader;
 import io.carillon.loop.ThreadLoop;
 import io.carillon.node.cluster.messaging.LookupPages;
@@ -49,6 +50,24 @@ final class ClusterSetupTest {
         assertEquals("a", member.card().zone());
         assertEquals(5, member.card().size());
         assertEquals(16, member.card().shards());
+    }
+
+    @Test
+    void oneKeyScalesAllTimeoutsButNoHeartbeat() throws Exception {
+        SyncPolicy sync = new SyncPolicy.Always();
+        assertEquals(
+                new RaftSettings.Timing(200, 1_000, 2_000),
+                ClusterSetup.raft(setup().config(), sync).timing());
+        assertEquals(6, setup().links().silentBeatsMax());
+        ClusterSetup patient = setup("cluster.failureTimeout=20s");
+        assertEquals(
+                new RaftSettings.Timing(200, 4_000, 8_000),
+                ClusterSetup.raft(patient.config(), sync).timing());
+        assertEquals(500, patient.links().beatMillis());
+        assertEquals(24, patient.links().silentBeatsMax());
+        assertEquals(20_000, patient.core().failureTimeout().millis());
+        assertEquals(20_000, patient.member(1).failureTimeout().millis());
+        assertEquals("20s", patient.member(1).card().settings().get("cluster.failureTimeout"));
     }
 
     @Test

@@ -28,7 +28,7 @@ public record LinkSettings(
         long redialMillisMin,
         long redialMillisMax) {
 
-    /** In a silence of the longest kind there are so many heartbeats. */
+    /** In a silence of the longest kind there are at least so many heartbeats. */
     public static final int BEATS_PER_SILENCE = 6;
 
     /** A frame of messages or answers takes nothing more from there on. */
@@ -37,6 +37,7 @@ public record LinkSettings(
     /** What a message costs besides its body. */
     public static final int MESSAGE_OVERHEAD_BYTES = 64;
 
+    private static final long BEAT_MILLIS_MAX = 500;
     private static final int BODY_BYTES_LIMIT = 1 << 30;
 
     /** 64 MiB kept, congested from 8 MiB on, bodies of 16 MiB, gone after 3 s. */
@@ -80,7 +81,12 @@ public record LinkSettings(
     }
 
     public long beatMillis() {
-        return silenceMillisMax / BEATS_PER_SILENCE;
+        return Math.min(BEAT_MILLIS_MAX, silenceMillisMax / BEATS_PER_SILENCE);
+    }
+
+    /** A longer silence takes more heartbeats, not slower ones: a peer may allow less. */
+    public int silentBeatsMax() {
+        return (int) (silenceMillisMax / beatMillis());
     }
 
     private static void atLeast(String name, long value, long least) {

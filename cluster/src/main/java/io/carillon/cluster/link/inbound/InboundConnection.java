@@ -38,7 +38,7 @@ public final class InboundConnection implements PeerConnection.Listener {
      * Who hangs is noticed over the connection that this node has opened. This one may be silent
      * for longer: while a large body comes in over a slow network nothing else does.
      */
-    private static final int SILENT_BEATS_MAX = 10 * LinkSettings.BEATS_PER_SILENCE;
+    private static final int SILENCE_FACTOR = 10;
 
     /**
      * An acknowledgement only frees the sender's memory: it may wait for more, so that a trickle of
@@ -230,7 +230,7 @@ public final class InboundConnection implements PeerConnection.Listener {
         Receiver to = receivers.of(hello, newReceiver);
         receiver = to;
         connection.known();
-        silence = new FailureDetector(SILENT_BEATS_MAX);
+        silence = new FailureDetector(SILENCE_FACTOR * context.settings().silentBeatsMax());
         to.connected(this, hello.attempt());
         acknowledged = to.done();
         connection.send(

@@ -48,13 +48,15 @@ final class OutboundConnection implements PeerConnection.Listener {
     private final Owner owner;
     private final Calls calls;
     private final LinkCounters counters;
-    private final FailureDetector silence = new FailureDetector(LinkSettings.BEATS_PER_SILENCE);
+    private final FailureDetector silence;
     private final PartFrame.Joiner joiner;
     private @Nullable PeerConnection connection;
     private boolean up;
 
-    private OutboundConnection(Owner owner, Calls calls, LinkCounters counters, int frameBytesMax) {
-        this.joiner = new PartFrame.Joiner(frameBytesMax);
+    private OutboundConnection(
+            Owner owner, Calls calls, LinkCounters counters, LinkSettings settings) {
+        this.joiner = new PartFrame.Joiner(settings.frameBytesMax());
+        this.silence = new FailureDetector(settings.silentBeatsMax());
         this.owner = owner;
         this.calls = calls;
         this.counters = counters;
@@ -68,8 +70,8 @@ final class OutboundConnection implements PeerConnection.Listener {
             Owner owner,
             Calls calls,
             LinkCounters counters,
-            int frameBytesMax) {
-        OutboundConnection dialled = new OutboundConnection(owner, calls, counters, frameBytesMax);
+            LinkSettings settings) {
+        OutboundConnection dialled = new OutboundConnection(owner, calls, counters, settings);
         PeerConnection connection = dialer.dial(address, dialled);
         dialled.connection = connection;
         connection.send(ControlCodec.encode(hello));

@@ -270,7 +270,7 @@ public final class Sender implements OutboundConnection.Owner {
                         this,
                         calls,
                         counters,
-                        context.settings().frameBytesMax());
+                        context.settings());
     }
 
     @Override

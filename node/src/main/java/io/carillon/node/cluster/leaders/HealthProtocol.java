@@ -1,5 +1,6 @@
 package io.carillon.node.cluster.leaders;
 
+import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.PeerLink;
 import io.carillon.cluster.link.frame.Versions;
@@ -27,6 +28,7 @@ public final class HealthProtocol {
     /** Not a round number, to stay out of phase with periodic CPU throttling. */
     private static final long PROBE_MILLIS = 130;
 
+    private static final long SLOW_MILLIS = 100;
     private static final long SAMPLE_MILLIS = 900;
     private static final long REPORT_AGE_MILLIS_MAX = 4_000;
 
@@ -47,11 +49,12 @@ public final class HealthProtocol {
     private int probes;
 
     /** Starts measuring and reporting. */
-    public HealthProtocol(CoreHost host, Members members, BooleanSupplier ready, long slowMillis) {
+    public HealthProtocol(
+            CoreHost host, Members members, BooleanSupplier ready, FailureTimeout timeout) {
         this.host = host;
         this.members = members;
         this.ready = ready;
-        this.detector = new SlowNodeDetector(slowMillis);
+        this.detector = new SlowNodeDetector(timeout.scale(SLOW_MILLIS));
         this.sampledMillis = now();
         host.ends()
                 .dispatcher()

@@ -25,6 +25,7 @@ public record LeaseProtocol(Lease lease, PeerSender sender, RouteProtocol wants)
     public static LeaseProtocol register(
             PeerMessageDispatcher dispatcher,
             NodeId self,
+            LeaseTerms terms,
             CoreHost host,
             Members members,
             RouteProtocol wants,
@@ -34,7 +35,7 @@ public record LeaseProtocol(Lease lease, PeerSender sender, RouteProtocol wants)
                         self,
                         host.loop(),
                         host.monotonicMillis(),
-                        LeaseTerms.DEFAULT,
+                        terms,
                         new TrustedPeers(members, host.links(), wants, dispatcher, doubt));
         host.links().beatWith(lease);
         SleepGuard.watch(host.loop(), host.clock(), host.monotonicMillis(), lease);

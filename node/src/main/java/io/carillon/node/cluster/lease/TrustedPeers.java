@@ -1,12 +1,16 @@
 package io.carillon.node.cluster.lease;
 
+import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.lease.LeaseTerms;
 import io.carillon.cluster.lease.PeerStatus;
 import io.carillon.cluster.lease.View;
 import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.Peer;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.schema.InvalidValue;
 import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.node.cluster.messaging.RouteProtocol;
 import java.util.HashMap;
@@ -74,5 +78,22 @@ final class TrustedPeers implements PeerStatus {
     @Override
     public void changed() {
         links.beatNow();
+    }
+
+    @Override
+    public LeaseTerms termsOf(Incarnation peer) {
+        return members.settings()
+                .at(peer, ClusterKeys.FAILURE_TIMEOUT.path())
+                .map(TrustedPeers::parseTerms)
+                .orElse(LeaseTerms.DEFAULT);
+    }
+
+    private static LeaseTerms parseTerms(String failureTimeout) {
+        try {
+            return LeaseTerms.of(
+                    new FailureTimeout(ClusterKeys.FAILURE_TIMEOUT.type().parse(failureTimeout)));
+        } catch (InvalidValue _) {
+            return LeaseTerms.DEFAULT; // the shortest, which every release honors
+        }
     }
 }

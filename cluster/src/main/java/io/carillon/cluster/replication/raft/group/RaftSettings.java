@@ -1,5 +1,6 @@
 package io.carillon.cluster.replication.raft.group;
 
+import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.replication.SyncPolicy;
 
 /** The settings of a node's Raft groups. The same on all nodes, save for bounds. */
@@ -22,6 +23,14 @@ public record RaftSettings(
                                 + electionTimeoutMillis
                                 + " ms; the first has to be at least 1 ms, the second twice that");
             }
+        }
+
+        /** The same heartbeat with stretched timeouts. */
+        public Timing scaled(FailureTimeout timeout) {
+            return new Timing(
+                    heartbeatMillis,
+                    timeout.scale(electionTimeoutMillis),
+                    timeout.scale(slowDiskMillis));
         }
     }
 

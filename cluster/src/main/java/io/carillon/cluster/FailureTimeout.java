@@ -1,0 +1,25 @@
+package io.carillon.cluster;
+
+/**
+ * How long a node may be unresponsive before the others continue without it. All failure-detection
+ * timeouts are fixed fractions of it; heartbeat intervals do not depend on it.
+ *
+ * @param millis never below the default, which is the lease term that older releases assume
+ */
+public record FailureTimeout(long millis) {
+    private static final long DEFAULT_MILLIS = 5_000;
+
+    public static final FailureTimeout DEFAULT = new FailureTimeout(DEFAULT_MILLIS);
+
+    public FailureTimeout {
+        if (millis < DEFAULT_MILLIS) {
+            throw new IllegalArgumentException(
+                    "the failure timeout is " + millis + " ms; the minimum is " + DEFAULT_MILLIS);
+        }
+    }
+
+    /** Stretches a timeout that is meant for the default. */
+    public long scale(long defaultMillis) {
+        return defaultMillis * millis / DEFAULT_MILLIS;
+    }
+}
