@@ -36,7 +36,7 @@ listeners:
   #websocket:
     #type: ws
     #bind: 127.0.0.1:8083
-    # Path of the WebSocket, for ws and wss
+    # WebSocket paths, for ws and wss; '*' accepts any
     #path: /mqtt
   #tls:
     #type: mqtts
@@ -71,6 +71,20 @@ listeners:
       #networks: 10.0.0.0/24
       # Where they end TLS: believe them the name (cn) in the client's certificate
       #certificates: false
+    #auth:
+      # Replaces auth.allowAnonymous at this listener
+      #allowAnonymous: false
+      # Replaces auth.passwords.file at this listener
+      #passwordFile: mqtt-users
+      # Replaces auth.certificate.userName at this listener
+      #certificateUserName: cn
+      # Replaces auth.userNameAsClientId at this listener
+      #userNameAsClientId: false
+      # Accept the unverified user name of an anonymous client, as Mosquitto does without a password file
+      #trustUserName: false
+    #acl:
+      # Replaces acl.file at this listener
+      #file: acl.yaml
 
 # Who may connect.
 auth:
@@ -78,6 +92,10 @@ auth:
   #allowAnonymous: loopback
   # Client ids that a user may have: any, user (its name), or user-prefix (its name, also with more behind a character like -)
   #clientId: any
+  # Replace each client ID with the user name; anonymous clients are rejected
+  #userNameAsClientId: false
+  # Reject clients whose ID does not begin with this text
+  #clientIdPrefix: plant-
   # Who gets the session that a client id has: same-user, or any who logs in with it; a session without a user is always for any
   #takeover: same-user
   passwords:
@@ -139,6 +157,10 @@ auth:
 acl:
   # File of access rules, read again when it changes: our own if it ends in .yaml, else Mosquitto's acl_file; what it does not allow is forbidden
   #file: acl.yaml
+  # Evaluate files in Mosquitto's format as it does: grant every subscription and filter at delivery
+  #mosquittoSemantics: false
+  # Accept a client whose will is not permitted and drop the will, instead of rejecting the client
+  #dropDeniedWill: false
 
 # The protocol's limits, for each client unless said otherwise.
 mqtt:
@@ -212,6 +234,8 @@ mqtt:
   #wildcardSubscriptions: true
   # Accept shared subscriptions, $share/GROUP/FILTER
   #sharedSubscriptions: true
+  # Treat $queue/FILTER as the shared subscription $share/$queue/FILTER, as EMQX does
+  #queuePrefix: false
   # Accept subscription identifiers
   #subscriptionIdentifiers: true
   # Longest life of a session whose client is away; never for no limit

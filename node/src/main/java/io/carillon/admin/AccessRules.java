@@ -17,31 +17,33 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.publish.PublishPermission;
 import java.net.InetSocketAddress;
-import java.util.Optional;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Checks and reloads this node's access rules.
  *
- * @param file of the rules; empty if everybody may do everything
+ * @param files the ACL files; empty if every client may do everything
  */
-public record AccessRules(String node, Access access, Optional<AclFile> file) {
+public record AccessRules(String node, Access access, List<AclFile> files, Set<String> listeners) {
 
-    /** Reads the file anew; blocks on it. */
+    /** Reloads the files; blocks on them. */
     ReloadedAcl reload() throws Refused {
-        AclFile rules =
-                file.orElseThrow(
-                        () ->
-                                new Refused(
-                                        Code.NOT_FOUND,
-                                        "node "
-                                                + node
-                                                + " has no access rules: acl.file is not set"));
-        String error = rules.reload();
+        if (files.isEmpty()) {
+            throw new Refused(
+                    Code.NOT_FOUND, "node " + node + " has no access rules: acl.file is not set");
+        }
+        String errors =
+                files.stream()
+                        .map(AclFile::reload)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.joining("\n"));
         return ReloadedAcl.newBuilder()
                 .setNode(node)
-                .setRules(rules.ruleCount())
-                .setError(error == null ? "" : error)
+                .setRules(files.stream().mapToInt(AclFile::ruleCount).sum())
+                .setError(errors)
                 .build();
     }
 
@@ -49,6 +51,15 @@ public record AccessRules(String node, Access access, Optional<AclFile> file) {
         if (asked.getQos() < 0 || asked.getQos() > 2) {
             throw new Refused(Code.INVALID_ARGUMENT, "QoS is 0, 1 or 2, not " + asked.getQos());
         }
+        if (!asked.getListener().isEmpty() && !listeners.contains(asked.getListener())) {
+            throw new Refused(
+                    Code.INVALID_ARGUMENT,
+                    "unknown listener " + asked.getListener() + "; use one of " + listeners);
+        }
+        String noRules =
+                files.isEmpty() || !asked.getListener().isEmpty()
+                        ? "there are no access rules"
+                        : "acl.file is not set; name a listener to check its own ACL";
         AccessDecision decision;
         try {
             decision = decision(asked, identity(asked), QoS.of(asked.getQos()));
@@ -58,7 +69,7 @@ public record AccessRules(String node, Access access, Optional<AclFile> file) {
         return AclRuling.newBuilder()
                 .setNode(node)
                 .setAllowed(decision.allowed())
-                .setBy(decision.by().isEmpty() ? "there are no access rules" : decision.by())
+                .setBy(decision.by().isEmpty() ? noRules : decision.by())
                 .build();
     }
 
@@ -69,6 +80,7 @@ public record AccessRules(String node, Access access, Optional<AclFile> file) {
                     PublishPermission.whyPublish(
                             access, identity, Topic.of(asked.getTopic()), qos, asked.getRetain());
             case SUBSCRIBE -> access.whySubscribe(identity, TopicFilter.of(asked.getTopic()), qos);
+            case RECEIVE -> access.whyReceive(identity, Topic.of(asked.getTopic()));
             case ACTION_UNSPECIFIED, UNRECOGNIZED ->
                     throw new Refused(Code.INVALID_ARGUMENT, "to publish, or to subscribe?");
         };
@@ -81,7 +93,7 @@ public record AccessRules(String node, Access access, Optional<AclFile> file) {
                 asked.getUser().isEmpty() ? null : asked.getUser(),
                 null,
                 new InetSocketAddress(0),
-                "",
+                asked.getListener(),
                 new Grant(Set.copyOf(asked.getGroupsList()), null, null, null),
                 Proof.LASTING);
     }

@@ -129,6 +129,22 @@ public final class Access {
         return authorizer.whySubscribe(identity, filter, qos);
     }
 
+    public AccessDecision whyReceive(Identity identity, Topic topic) {
+        return authorizer.whyReceive(identity, topic);
+    }
+
+    public AccessDecision whyConnect(Identity identity) {
+        return authorizer.whyConnect(identity);
+    }
+
+    public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
+        return authorizer.whyUnsubscribe(identity, filter);
+    }
+
+    public boolean filtersDeliveries(Identity identity) {
+        return authorizer.filtersDeliveries(identity);
+    }
+
     /** Changes whenever a permission may have changed. */
     public long generation() {
         return authorizer.generation();

@@ -7,6 +7,9 @@ package io.carillon.auth;
  *     no rules
  */
 public record AccessDecision(boolean allowed, String by) {
+    /** No rule restricts the action. */
+    public static final AccessDecision UNRESTRICTED = new AccessDecision(true, "");
+
     /** What decides, as the end of a sentence: with a space before it, or nothing. */
     public String inBrackets() {
         return by.isEmpty() ? "" : " (" + by + ")";

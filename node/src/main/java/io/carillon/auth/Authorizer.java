@@ -18,8 +18,8 @@ public interface Authorizer {
     boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos);
 
     /**
-     * Whether the client may get a message of that topic. Who may subscribe to a filter may, under
-     * the same rules, get all that it matches: so this is for subscriptions that are older.
+     * Whether the client may get a message of that topic. Checked for subscriptions that predate
+     * the rules, and for all if {@link #filtersDeliveries}.
      */
     default boolean mayReceive(Identity identity, Topic topic) {
         return maySubscribe(identity, filterOf(topic), QoS.AT_MOST_ONCE);
@@ -38,6 +38,26 @@ public interface Authorizer {
     /** What {@link #maySubscribe} answers, and why; for people. */
     default AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
         return new AccessDecision(maySubscribe(identity, filter, qos), "");
+    }
+
+    /** What {@link #mayReceive} returns, and why. */
+    default AccessDecision whyReceive(Identity identity, Topic topic) {
+        return whySubscribe(identity, filterOf(topic), QoS.AT_MOST_ONCE);
+    }
+
+    /** Whether an authenticated client may connect. */
+    default AccessDecision whyConnect(Identity identity) {
+        return AccessDecision.UNRESTRICTED;
+    }
+
+    /** Whether the client may remove that subscription. */
+    default AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
+        return AccessDecision.UNRESTRICTED;
+    }
+
+    /** True if a granted subscription may match topics that the client must not receive. */
+    default boolean filtersDeliveries(Identity identity) {
+        return false;
     }
 
     /** The filter that matches this topic only, whatever it begins with. */

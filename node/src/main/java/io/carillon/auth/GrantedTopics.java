@@ -56,6 +56,27 @@ public record GrantedTopics(Authorizer rules) implements Authorizer {
     }
 
     @Override
+    public AccessDecision whyReceive(Identity identity, Topic topic) {
+        List<TopicFilter> granted = identity.grant().subscribe();
+        return holds(granted, topic.name()) ? rules.whyReceive(identity, topic) : beyond(granted);
+    }
+
+    @Override
+    public AccessDecision whyConnect(Identity identity) {
+        return rules.whyConnect(identity);
+    }
+
+    @Override
+    public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
+        return rules.whyUnsubscribe(identity, filter);
+    }
+
+    @Override
+    public boolean filtersDeliveries(Identity identity) {
+        return rules.filtersDeliveries(identity);
+    }
+
+    @Override
     public long generation() {
         return rules.generation();
     }

@@ -76,6 +76,10 @@ public record Identity(
                 Proof.LASTING);
     }
 
+    public Identity withClientId(String id) {
+        return new Identity(id, userName, certificate, address, listener, grant, proof);
+    }
+
     @Override
     public String toString() {
         return "Identity[" + clientId + ", " + userName + ", " + address + ", " + listener + "]";

@@ -1,6 +1,7 @@
 package io.carillon.config;
 
 import io.carillon.config.auth.AclKeys;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateConfig;
 import io.carillon.config.auth.CertificateName;
@@ -14,6 +15,7 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.cluster.DiscoveryConfig;
 import io.carillon.config.cluster.DiscoveryKeys;
 import io.carillon.config.cluster.PeerTlsConfig;
+import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.listener.MqttSnConfig;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The whole configuration of a node: read once, valid, immutable. A plain key is asked for by
@@ -188,17 +191,39 @@ public record CarillonConfig(
         return find(StorageKeys.BACKUP_DIR).orElse(dataDir().resolve("backups"));
     }
 
+    /** The global password file and those of listeners, each once. */
+    public List<PasswordConfig> passwordFiles() {
+        return Stream.concat(
+                        auth.passwords().stream(),
+                        listeners.values().stream()
+                                .flatMap(each -> each.access().passwordFile().stream())
+                                .map(PasswordConfig::new))
+                .distinct()
+                .toList();
+    }
+
+    public boolean usesUserNameAsClientId(ListenerConfig listener) {
+        return listener.access()
+                .userNameAsClientId()
+                .orElse(get(AuthConfig.USER_NAME_AS_CLIENT_ID));
+    }
+
     /** True if there is a way to connect as a user; all clients are anonymous without one. */
     public boolean namesUsers() {
-        boolean byCertificate =
-                auth.certificate().userName() != CertificateName.NONE
-                        && listeners.values().stream()
-                                .anyMatch(ListenerConfig::asksForCertificates);
+
         boolean bySensor =
                 (!mqttSn.users().isEmpty() || mqttSn.openPublisher().isPresent())
                         && listeners.values().stream()
                                 .anyMatch(listener -> listener.type().isDatagram());
-        return auth.knowsUsers() || byCertificate || bySensor;
+        return bySensor || listeners.values().stream().anyMatch(this::namesUsers);
+    }
+
+    private boolean namesUsers(ListenerConfig listener) {
+        AuthConfig effective = listener.access().applyTo(auth);
+        return effective.knowsUsers()
+                || listener.access().trustUserName()
+                || (listener.asksForCertificates()
+                        && effective.certificate().userName() != CertificateName.NONE);
     }
 
     /** What is easily overlooked, and as often meant: one sentence each, for the log at start. */
@@ -217,6 +242,9 @@ public record CarillonConfig(
         List<String> warnings = new ArrayList<>();
         boolean known =
                 auth.knowsUsers()
+                        || listeners.values().stream()
+                                .map(ListenerConfig::access)
+                                .anyMatch(ListenerAccess::admitsClients)
                         || !mqttSn.users().isEmpty()
                         || listeners.values().stream()
                                 .anyMatch(ListenerConfig::asksForCertificates);
@@ -240,11 +268,28 @@ public record CarillonConfig(
                 }
             }
             case TRUE -> {
-                if (reachable && find(AclKeys.FILE).isEmpty()) {
+                if (listeners.values().stream()
+                        .anyMatch(
+                                each ->
+                                        each.access().allowAnonymous().isEmpty()
+                                                && isUnrestricted(each))) {
                     warnings.add(
                             "auth.allowAnonymous is true: whoever reaches the listeners can"
                                     + " publish and subscribe to everything");
                 }
+            }
+        }
+        for (ListenerConfig listener : listeners.values()) {
+            String keys = "listeners." + listener.name() + ".auth.";
+            if (listener.access().allowAnonymous().orElse(null) == AnonymousPolicy.TRUE
+                    && isUnrestricted(listener)) {
+                warnings.add(
+                        keys
+                                + "allowAnonymous is true: any client there can publish and subscribe to everything");
+            }
+            if (listener.access().trustUserName()) {
+                warnings.add(
+                        keys + "trustUserName is true: a client there can claim any user name");
             }
         }
         auth.jwt().ifPresent(jwt -> warnings.addAll(jwt.warnings()));
@@ -260,5 +305,11 @@ public record CarillonConfig(
                             .formatted(memory.packetBytesMax()));
         }
         return List.copyOf(warnings);
+    }
+
+    private boolean isUnrestricted(ListenerConfig listener) {
+        return !listener.bind().isLoopback()
+                && listener.access().aclFile().isEmpty()
+                && find(AclKeys.FILE).isEmpty();
     }
 }

@@ -54,7 +54,7 @@ public record CommandLine(
 
               --config FILE     read the configuration from a YAML file
               --set KEY=VALUE   set a key, such as node.dataDir=/var/lib/carillon; wins over all else
-              --check           check the configuration, then exit with 0 or 1
+              --check           check the configuration and its files, then exit with 0 or 1
               --print-config    print the configuration in force, secrets masked, then exit
               --version         print the version, then exit
               --help            print this, then exit

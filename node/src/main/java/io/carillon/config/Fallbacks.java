@@ -5,6 +5,7 @@ import io.carillon.config.auth.JwtKeys;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.config.listener.ClientAuth;
+import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.listener.TlsKeys;
 import io.carillon.config.node.MqttKeys;
@@ -71,6 +72,8 @@ final class Fallbacks {
     /** True if there is a way to prove who one is: then whoever does not may not connect. */
     private static boolean checksClients(Values values) {
         return CHECKS.stream().anyMatch(key -> values.isGiven(key.path()))
+                || values.names("listeners").stream()
+                        .anyMatch(name -> values.isGiven(ListenerAccess.PASSWORD_FILE.path(name)))
                 || values.names("listeners").stream()
                         .map(
                                 name ->

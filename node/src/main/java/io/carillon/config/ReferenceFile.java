@@ -2,6 +2,7 @@ package io.carillon.config;
 
 import io.carillon.config.YamlWriter.Style;
 import io.carillon.config.bridge.BridgeKeys;
+import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.listener.ListenerType;
 import io.carillon.config.listener.ProxyKeys;
@@ -97,7 +98,9 @@ final class ReferenceFile {
     private static void sample(
             YamlWriter yaml, String name, ListenerType type, String bind, Set<Key<?>> explained) {
         for (Key<?> key : ListenerKeys.SECTION.keys()) {
-            boolean shown = name.equals(BALANCED) || !ProxyKeys.KEYS.contains(key);
+            boolean shown =
+                    name.equals(BALANCED)
+                            || !(ProxyKeys.KEYS.contains(key) || ListenerAccess.KEYS.contains(key));
             if (shown && ListenerKeys.applies(key, type)) {
                 String text = key.example();
                 if (key.equals(ListenerKeys.TYPE)) {

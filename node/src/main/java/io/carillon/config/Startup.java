@@ -39,6 +39,9 @@ public sealed interface Startup {
      */
     record Refused(String cause) implements Startup {}
 
+    /** It reads the files that the configuration names, and exits. */
+    record Check(CarillonConfig config) implements Startup {}
+
     /** It ends with that exit status; what was to be said has been printed. */
     record Exit(int status) implements Startup {}
 
@@ -77,7 +80,7 @@ public sealed interface Startup {
     private static Startup check(CarillonConfig config, PrintStream out) {
         config.warnings().forEach(warning -> print("warning: " + warning + "\n", out));
         config.notes().forEach(note -> print("note: " + note + "\n", out));
-        return print("the configuration is valid\n", out);
+        return new Check(config);
     }
 
     private static Startup print(String text, PrintStream out) {

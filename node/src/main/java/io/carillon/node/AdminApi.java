@@ -185,7 +185,11 @@ record AdminApi(
                         core.time()),
                 diagnosis(history),
                 new UserAnswers(core.access().passwords().map(PasswordLogins::file)),
-                new AccessRules(name(), core.access().access(), core.access().rules()),
+                new AccessRules(
+                        name(),
+                        core.access().access(),
+                        core.access().rules(),
+                        config().listeners().keySet()),
                 new BanAnswers(core.bans(), core.time()),
                 new BridgeAnswers(name(), bridges),
                 new SinkAnswers(

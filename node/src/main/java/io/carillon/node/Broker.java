@@ -7,6 +7,8 @@ import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
+import io.carillon.config.auth.AclKeys;
+import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.MqttKeys;
@@ -19,6 +21,7 @@ import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.ConnectionFactory;
+import io.carillon.net.connection.Compatibility;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.IoLoops;
@@ -244,7 +247,8 @@ public final class Broker implements AutoCloseable {
         parts.add("leaderships", deployment::drain);
         Map<String, ListenerInfo> infos =
                 config.listeners().values().stream()
-                        .collect(Collectors.toMap(ListenerConfig::name, Broker::info));
+                        .collect(
+                                Collectors.toMap(ListenerConfig::name, each -> info(each, config)));
         Listeners open =
                 parts.add(
                         "listeners",
@@ -280,7 +284,7 @@ public final class Broker implements AutoCloseable {
                             core.time()));
         }
         core.bans().listen(ban -> expel(ban, connections.admin()));
-        core.access().passwords().ifPresent(users -> users.file().listen(connections::review));
+        core.access().passwordFiles().forEach(file -> file.listen(connections::review));
         deployment.share(core.bans());
         deployment.join(
                 (reason, max) -> connections.close(max, ReasonCode.USE_ANOTHER_SERVER, reason),
@@ -369,7 +373,7 @@ public final class Broker implements AutoCloseable {
                 });
     }
 
-    private static ListenerInfo info(ListenerConfig listener) {
+    private static ListenerInfo info(ListenerConfig listener, CarillonConfig config) {
         ListenerInfo.Transport transport =
                 switch (listener.type()) {
                     case MQTT -> ListenerInfo.Transport.TCP;
@@ -379,6 +383,14 @@ public final class Broker implements AutoCloseable {
                     case MQTTSN -> ListenerInfo.Transport.UDP;
                     case MQTTSNS -> ListenerInfo.Transport.DTLS;
                 };
-        return new ListenerInfo(listener.name(), transport, ClientCertificate::of);
+        return new ListenerInfo(
+                listener.name(),
+                transport,
+                ClientCertificate::of,
+                new Compatibility(
+                        config.usesUserNameAsClientId(listener),
+                        config.find(AuthConfig.CLIENT_ID_PREFIX).orElse(""),
+                        config.get(AclKeys.DROP_DENIED_WILL),
+                        config.get(MqttKeys.QUEUE_PREFIX)));
     }
 }

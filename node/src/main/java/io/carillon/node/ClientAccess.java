@@ -4,8 +4,8 @@ import io.carillon.address.AddressGroups;
 import io.carillon.auth.Access;
 import io.carillon.auth.AnonymousAuthenticator;
 import io.carillon.auth.AuthException;
+import io.carillon.auth.Authenticator;
 import io.carillon.auth.AuthenticatorChain;
-import io.carillon.auth.Authorizer;
 import io.carillon.auth.BanCheck;
 import io.carillon.auth.ClientIdRule;
 import io.carillon.auth.CredentialCheck;
@@ -13,18 +13,23 @@ import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.GrantedTopics;
 import io.carillon.auth.Identity;
+import io.carillon.auth.ListenerLogins;
+import io.carillon.auth.TrustedUserNames;
 import io.carillon.auth.acl.AclException;
 import io.carillon.auth.acl.AclFile;
+import io.carillon.auth.acl.ListenerAcls;
 import io.carillon.auth.certificate.CertificateCheck;
 import io.carillon.auth.certificate.CertifiedMethod;
 import io.carillon.auth.jwt.TokenCheck;
 import io.carillon.auth.password.LoginCounts;
+import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.webhook.WebhookCheck;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
-import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateName;
+import io.carillon.config.auth.PasswordConfig;
+import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.node.deployment.StartException;
@@ -32,7 +37,10 @@ import io.carillon.shard.api.PublishRights;
 import io.carillon.watch.FileWatch;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
@@ -47,7 +55,14 @@ final class ClientAccess implements AutoCloseable {
     private final ShutdownStack parts;
     private final LoginCounts logins = new LoginCounts();
     private final Optional<PasswordLogins> passwords;
-    private final Optional<AclFile> rules;
+    private final Map<PasswordConfig, PasswordLogins> passwordFiles = new LinkedHashMap<>();
+
+    /** Shared by the listeners of a file, so that they share its cache of verified passwords. */
+    private final Map<PasswordLogins, CredentialCheck> passwordChecks = new HashMap<>();
+
+    private final Optional<CredentialCheck> tokens;
+    private final Optional<CredentialCheck> webhook;
+    private final ListenerAcls rules;
     private final Access access;
 
     private ClientAccess(
@@ -59,7 +74,7 @@ final class ClientAccess implements AutoCloseable {
         this.parts = parts;
         AuthConfig auth = config.auth();
         InstantSource clock = InstantSource.system();
-        CertificateCheck certificates = new CertificateCheck(auth.certificate());
+
         long begin = System.nanoTime();
         FailedAttempts failures =
                 new FailedAttempts(
@@ -67,41 +82,47 @@ final class ClientAccess implements AutoCloseable {
                         new AddressGroups(config.get(MqttKeys.IPV6_PREFIX_LENGTH)),
                         () -> System.nanoTime() - begin,
                         logins.heldOff());
-        // What costs least comes first; the webhook last, as it may know everybody.
-        List<CredentialCheck> checks = new ArrayList<>();
-        List<EnhancedAuthenticator> methods = new ArrayList<>();
-        if (auth.jwt().isPresent()) {
-            checks.add(parts.add("tokens", new TokenCheck(auth.jwt().get(), clock, failures)));
+        tokens =
+                auth.jwt().isPresent()
+                        ? Optional.of(
+                                parts.add(
+                                        "tokens",
+                                        new TokenCheck(auth.jwt().get(), clock, failures)))
+                        : Optional.empty();
+        for (PasswordConfig file : config.passwordFiles()) {
+            passwordFiles.put(
+                    file,
+                    parts.add("passwords", PasswordLogins.start(file, failures, logins, timer)));
         }
-        if (auth.passwords().isPresent()) {
-            PasswordLogins users =
-                    parts.add(
-                            "passwords",
-                            PasswordLogins.start(auth.passwords().get(), failures, logins, timer));
-            checks.add(users.check(auth.webhook().isPresent()));
-            for (EnhancedAuthenticator method : users.methods()) {
-                methods.add(new CertifiedMethod(method, certificates));
-            }
-            passwords = Optional.of(users);
-        } else {
-            passwords = Optional.empty();
-        }
-        if (auth.webhook().isPresent()) {
-            checks.add(
-                    parts.add("webhook", new WebhookCheck(auth.webhook().get(), clock, failures)));
-        }
+        passwords = auth.passwords().map(passwordFiles::get);
+        webhook =
+                auth.webhook().isPresent()
+                        ? Optional.of(
+                                parts.add(
+                                        "webhook",
+                                        new WebhookCheck(auth.webhook().get(), clock, failures)))
+                        : Optional.empty();
+        Map<String, ListenerLogins.Methods> byListener = new HashMap<>();
         for (ListenerConfig listener : config.listeners().values()) {
-            LOG.info("{}", AccessSummary.of(listener, auth, checks));
+            AuthConfig effective = listener.access().applyTo(auth);
+            LOG.info("{}", AccessSummary.of(listener, effective, checks(effective)));
+            byListener.put(listener.name(), methods(config, listener.access()));
         }
-        checks.addFirst(Sensors.users(config));
-        checks.addFirst(certificates);
+        ListenerLogins authenticator =
+                new ListenerLogins(byListener, methods(config, ListenerAccess.INHERITED));
         rules = rules(config);
-        if (rules.isPresent()) {
-            AclFile file = rules.get();
+        for (AclFile file : rules.files()) {
             parts.add(
                     "eye on the access rules",
                     FileWatch.start(List.of(file.path()), timer, LOOK_MILLIS, file::reload));
-            if (file.goesByClientId() && auth.leavesClientIdsFree()) {
+            if (file.goesByClientId()
+                    && config.listeners().values().stream()
+                            .anyMatch(
+                                    listener ->
+                                            !config.usesUserNameAsClientId(listener)
+                                                    && listener.access()
+                                                            .applyTo(auth)
+                                                            .leavesClientIdsFree())) {
                 LOG.warn(
                         "{} has rules for client ids (%c, client), and any user may have any client"
                                 + " id that is free: use %u and user, or set auth.clientId",
@@ -117,22 +138,51 @@ final class ClientAccess implements AutoCloseable {
         }
         access =
                 new Access(
-                        new AuthenticatorChain(
-                                checks, new AnonymousAuthenticator(auth.allowAnonymous())),
-                        methods,
-                        new GrantedTopics(
-                                rules.<Authorizer>map(file -> file).orElse(Authorizer.ALLOW_ALL)),
+                        authenticator,
+                        authenticator.enhanced(),
+                        new GrantedTopics(rules),
                         bans,
                         new ClientIdRule(
                                 auth.clientId(),
                                 auth.certificate().clientId() != CertificateName.NONE));
     }
 
-    private static Optional<AclFile> rules(CarillonConfig config) throws StartException {
+    /** The cheapest check comes first; the webhook last, because it may know every client. */
+    private List<CredentialCheck> checks(AuthConfig auth) {
+        List<CredentialCheck> checks = new ArrayList<>();
+        tokens.ifPresent(checks::add);
+        auth.passwords()
+                .map(passwordFiles::get)
+                .map(
+                        users ->
+                                passwordChecks.computeIfAbsent(
+                                        users, _ -> users.check(webhook.isPresent())))
+                .ifPresent(checks::add);
+        webhook.ifPresent(checks::add);
+        return checks;
+    }
+
+    private ListenerLogins.Methods methods(CarillonConfig config, ListenerAccess listener) {
+        AuthConfig auth = listener.applyTo(config.auth());
+        CertificateCheck certificates = new CertificateCheck(auth.certificate());
+        List<CredentialCheck> checks =
+                new ArrayList<>(List.of(certificates, Sensors.users(config)));
+        checks.addAll(checks(auth));
+        Authenticator anonymous = new AnonymousAuthenticator(auth.allowAnonymous());
+        return new ListenerLogins.Methods(
+                new AuthenticatorChain(
+                        checks,
+                        listener.trustUserName() ? new TrustedUserNames(anonymous) : anonymous),
+                auth.passwords().map(passwordFiles::get).stream()
+                        .flatMap(users -> users.methods().stream())
+                        .<EnhancedAuthenticator>map(
+                                method -> new CertifiedMethod(method, certificates))
+                        .toList());
+    }
+
+    private static ListenerAcls rules(CarillonConfig config) throws StartException {
         try {
-            return config.find(AclKeys.FILE).isPresent()
-                    ? Optional.of(AclFile.open(config.find(AclKeys.FILE).get()))
-                    : Optional.empty();
+            return new ListenerAcls(config);
         } catch (AclException e) {
             throw new StartException("the access rules can't be used:\n" + e.getMessage());
         }
@@ -168,11 +218,11 @@ final class ClientAccess implements AutoCloseable {
      * Whether those who published something may do so now; rules for clients are not for bridges.
      */
     PublishRights rights() {
-        return rules.isEmpty()
+        return rules.files().isEmpty()
                 ? PublishRights.UNCHANGED
                 : (author, topic, qos, retain) ->
                         Bridges.isSession(author.clientId())
-                                || access.mayPublish(
+                                || rules.mayPublishAtAnyListener(
                                         Identity.absent(
                                                 author.clientId(),
                                                 author.principal().userName(),
@@ -192,9 +242,14 @@ final class ClientAccess implements AutoCloseable {
         return logins;
     }
 
-    /** The access rules, if there is a file of them. */
-    Optional<AclFile> rules() {
-        return rules;
+    /** The global password file and those of listeners. */
+    List<PasswordFile> passwordFiles() {
+        return passwordFiles.values().stream().map(PasswordLogins::file).toList();
+    }
+
+    /** The global ACL file and those of listeners. */
+    List<AclFile> rules() {
+        return rules.files();
     }
 
     @Override

@@ -47,6 +47,11 @@ public final class Main {
                     onData(
                             () -> new ClusterExit(config, System.out).run(yes),
                             "the node is still of its cluster");
+            case Startup.Check(CarillonConfig config) -> {
+                // The readers log what they load, which is of no interest here.
+                var _ = Logging.start(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.ERROR));
+                System.exit(FileCheck.run(config, System.out, System.err));
+            }
             case Startup.Run(EffectiveConfig effective) -> run(effective);
             case Startup.Refused(String cause) -> {
                 Logging.start(new LogConfig(LogConfig.Format.JSON, LogConfig.Level.ERROR))

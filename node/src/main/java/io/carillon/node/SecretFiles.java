@@ -60,7 +60,10 @@ final class SecretFiles {
                                                 login.tls().flatMap(RemoteTlsConfig::privateKey),
                                                 login.passwordFile()))
                         .flatMap(Optional::stream);
-        return Stream.of(listeners, others.flatMap(Optional::stream), bridges, sinks)
+        Stream<Path> passwords =
+                config.listeners().values().stream()
+                        .flatMap(listener -> listener.access().passwordFile().stream());
+        return Stream.of(listeners, passwords, others.flatMap(Optional::stream), bridges, sinks)
                 .flatMap(Function.identity());
     }
 

@@ -10,6 +10,7 @@ import io.carillon.config.auth.ClientIdPolicy;
 import io.carillon.config.auth.TakeoverPolicy;
 import io.carillon.config.cluster.AddressConfig;
 import io.carillon.config.cluster.DiscoveryConfig;
+import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerType;
 import io.carillon.config.listener.MqttSnConfig;
@@ -31,6 +32,8 @@ final class DefaultsTest {
     /** As the code gets them: milliseconds and bytes, and 0 for "off". */
     private static final String PLAIN =
             """
+            acl.dropDeniedWill false
+            acl.mosquittoSemantics false
             admin.allowPlaintext false
             admin.bind 127.0.0.1:9883
             admin.enabled true
@@ -51,6 +54,7 @@ final class DefaultsTest {
             auth.jwt.userClaim sub
             auth.passwords.failuresMax 10
             auth.takeover SAME_USER
+            auth.userNameAsClientId false
             cluster.bind 127.0.0.1:5701
             cluster.compareEvery 3600000
             cluster.discovery SEEDS
@@ -103,6 +107,7 @@ final class DefaultsTest {
             mqtt.queue.maxMessages 100000
             mqtt.queue.policy REJECT_NEW
             mqtt.queue.qos0WhileOffline false
+            mqtt.queuePrefix false
             mqtt.receiveMax 256
             mqtt.rejectControlCharacters false
             mqtt.retained.enabled true
@@ -205,7 +210,13 @@ final class DefaultsTest {
 
     private static ListenerConfig listener(String name, ListenerType type, int port) {
         return new ListenerConfig(
-                name, type, loopback(port), "/mqtt", Optional.empty(), Optional.empty());
+                name,
+                type,
+                loopback(port),
+                List.of("/mqtt"),
+                Optional.empty(),
+                Optional.empty(),
+                ListenerAccess.INHERITED);
     }
 
     private static BindAddress loopback(int port) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.carillon.generated.GeneratedFile;
 import io.carillon.generated.ProgramText;
+import io.carillon.node.FileCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -53,6 +54,9 @@ final class ReleasedProgramsTest {
         PrintStream nowhere =
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Startup startup = Startup.of(words, new ConfigReader(Map.of(), "host-1"), nowhere, nowhere);
+        if (startup instanceof Startup.Check check) {
+            return FileCheck.run(check.config(), nowhere, nowhere);
+        }
         return assertInstanceOf(Startup.Exit.class, startup).status();
     }
 

@@ -34,14 +34,14 @@ final class StartupTest {
 
     @Test
     void checkOfAGoodOne() {
-        assertEquals(new Startup.Exit(0), start("--check"));
-        assertEquals("the configuration is valid\n", text(out));
+        assertInstanceOf(Startup.Check.class, start("--check"));
+        assertEquals("", text(out));
     }
 
     @Test
     void checkNamesWhatIsProbablyNotMeant() {
-        assertEquals(
-                new Startup.Exit(0),
+        assertInstanceOf(
+                Startup.Check.class,
                 start(
                         "--check",
                         "--set",

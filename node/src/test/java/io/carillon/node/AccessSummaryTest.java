@@ -12,6 +12,7 @@ import io.carillon.config.auth.CertificateName;
 import io.carillon.config.auth.ClientIdPolicy;
 import io.carillon.config.auth.TakeoverPolicy;
 import io.carillon.config.listener.ClientAuth;
+import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerType;
 import io.carillon.config.listener.TlsConfig;
@@ -57,7 +58,7 @@ final class AccessSummaryTest {
                         "tls",
                         ListenerType.MQTTS,
                         new BindAddress("0.0.0.0", 8883),
-                        "/mqtt",
+                        List.of("/mqtt"),
                         Optional.of(
                                 new TlsConfig(
                                         any,
@@ -69,7 +70,8 @@ final class AccessSummaryTest {
                                         List.of("TLSv1.3"),
                                         List.of(),
                                         true)),
-                        Optional.empty());
+                        Optional.empty(),
+                        ListenerAccess.INHERITED);
         AuthConfig auth =
                 new AuthConfig(
                         anonymous,

@@ -81,7 +81,16 @@ final class AclCommand {
                             names = {"-r", "--retain"},
                             description = "Publish a retained message.")
                     boolean retain,
-            @Parameters(index = "0", paramLabel = "publish|subscribe", description = "What to do.")
+            @Option(
+                            names = "--listener",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Check this listener's ACL instead of acl.file.")
+                    String listener,
+            @Parameters(
+                            index = "0",
+                            paramLabel = "publish|subscribe",
+                            description = "The action; receive checks the delivery of a message.")
                     String verb,
             @Parameters(
                             index = "1",
@@ -94,6 +103,7 @@ final class AclCommand {
                         .setClientId(client)
                         .setQos(qos)
                         .setRetain(retain)
+                        .setListener(listener)
                         .setAction(action(verb))
                         .setTopic(topic);
         if (groups != null) {
@@ -113,6 +123,7 @@ final class AclCommand {
     private static Action action(String verb) {
         return switch (verb) {
             case "publish" -> Action.PUBLISH;
+            case "receive" -> Action.RECEIVE;
             case "subscribe" -> Action.SUBSCRIBE;
             default ->
                     throw new Problem(

@@ -28,10 +28,12 @@ public final class AclFile implements Authorizer {
     private static final long BYTES_MAX = 16L << 20;
 
     private final Path path;
-    private volatile Rules rules;
+    private final boolean mosquittoSemantics;
+    private volatile Policy rules;
     private volatile long generation;
 
-    private AclFile(Path path, Rules rules) {
+    private AclFile(Path path, boolean mosquittoSemantics, Policy rules) {
+        this.mosquittoSemantics = mosquittoSemantics;
         this.path = path;
         this.rules = rules;
     }
@@ -42,7 +44,12 @@ public final class AclFile implements Authorizer {
      * @throws AclException if it can't be used, with all that is wrong in it
      */
     public static AclFile open(Path path) throws AclException {
-        AclFile file = new AclFile(path, read(path));
+        return open(path, false);
+    }
+
+    /** With {@code mosquittoSemantics}, a file in Mosquitto's format is evaluated as there. */
+    public static AclFile open(Path path, boolean mosquittoSemantics) throws AclException {
+        AclFile file = new AclFile(path, mosquittoSemantics, read(path, mosquittoSemantics));
         LOG.info("access rules: {} of {}", file.rules.count(), path);
         return file;
     }
@@ -54,7 +61,7 @@ public final class AclFile implements Authorizer {
      */
     public synchronized @Nullable String reload() {
         try {
-            rules = read(path);
+            rules = read(path, mosquittoSemantics);
             // Behind the rules: who sees this number gets answers by them.
             generation++;
             LOG.info("access rules read anew: {} of {}", rules.count(), path);
@@ -84,7 +91,7 @@ public final class AclFile implements Authorizer {
         return path;
     }
 
-    private static Rules read(Path path) throws AclException {
+    private static Policy read(Path path, boolean mosquittoSemantics) throws AclException {
         String name = String.valueOf(path.getFileName());
         String lower = name.toLowerCase(Locale.ROOT);
         String text = text(path);
@@ -92,8 +99,11 @@ public final class AclFile implements Authorizer {
             throw new AclException(
                     path + " is empty, which would forbid everything; write at least one rule");
         }
-        return lower.endsWith(".yaml") || lower.endsWith(".yml")
-                ? YamlFile.read(name, text)
+        if (lower.endsWith(".yaml") || lower.endsWith(".yml")) {
+            return YamlFile.read(name, text);
+        }
+        return mosquittoSemantics
+                ? MosquittoFile.readOrdered(name, text)
                 : MosquittoFile.read(name, text);
     }
 
@@ -113,42 +123,65 @@ public final class AclFile implements Authorizer {
         }
     }
 
-    private static Subject subject(Rules rules, Identity identity) {
+    private static Subject subject(Policy rules, Identity identity) {
         return rules.subject(identity.userName(), identity.clientId(), identity.grant().groups());
     }
 
     @Override
     public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        Rules current = rules;
+        Policy current = rules;
         return current.mayPublish(subject(current, identity), topic.name(), qos, retain);
     }
 
     @Override
     public boolean maySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        Rules current = rules;
-        return current.maySubscribe(subject(current, identity), filter.pattern(), qos);
+        Policy current = rules;
+        return current.maySubscribe(subject(current, identity), filter, qos);
     }
 
     @Override
     public boolean mayReceive(Identity identity, Topic topic) {
-        Rules current = rules;
+        Policy current = rules;
         return current.mayReceive(subject(current, identity), topic.name());
     }
 
     @Override
     public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-        Rules current = rules;
+        Policy current = rules;
         return current.whyPublish(subject(current, identity), topic.name(), qos, retain);
     }
 
     @Override
     public AccessDecision whySubscribe(Identity identity, TopicFilter filter, QoS qos) {
-        Rules current = rules;
-        return current.whySubscribe(subject(current, identity), filter.pattern(), qos);
+        Policy current = rules;
+        return current.whySubscribe(subject(current, identity), filter, qos);
     }
 
     @Override
     public long generation() {
         return generation;
+    }
+
+    @Override
+    public AccessDecision whyReceive(Identity identity, Topic topic) {
+        Policy current = rules;
+        return current.whyReceive(subject(current, identity), topic.name());
+    }
+
+    @Override
+    public AccessDecision whyConnect(Identity identity) {
+        Policy current = rules;
+        return current.whyConnect(subject(current, identity));
+    }
+
+    @Override
+    public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
+        Policy current = rules;
+        return current.whyUnsubscribe(subject(current, identity), filter);
+    }
+
+    @Override
+    public boolean filtersDeliveries(Identity identity) {
+        return rules.filtersDeliveries();
     }
 }

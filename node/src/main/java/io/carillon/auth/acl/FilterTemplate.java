@@ -54,6 +54,12 @@ final class FilterTemplate {
      */
     static FilterTemplate plain(String text) {
         check(text);
+        return verbatim(text);
+    }
+
+    /** A filter without placeholders, which may begin with {@code $share/}. */
+    static FilterTemplate verbatim(String text) {
+        checkLevels(text);
         return new FilterTemplate(text, text, List.of(), true);
     }
 
@@ -64,11 +70,17 @@ final class FilterTemplate {
      * @throws InvalidTopic if no name makes it a filter
      */
     static FilterTemplate of(String text, boolean allows) {
+        check(PLACES.matcher(text).replaceAll("x"));
+        return withPlaceholders(text, allows);
+    }
+
+    /** Like {@link #of(String, boolean)}, but the filter may begin with {@code $share/}. */
+    static FilterTemplate withPlaceholders(String text, boolean allows) {
         List<MatchResult> places = PLACES.matcher(text).results().toList();
         if (places.isEmpty()) {
-            return plain(text);
+            return verbatim(text);
         }
-        check(PLACES.matcher(text).replaceAll("x"));
+        checkLevels(PLACES.matcher(text).replaceAll("x"));
         List<Part> rest = new ArrayList<>();
         for (int i = 0; i < places.size(); i++) {
             MatchResult place = places.get(i);
@@ -76,6 +88,11 @@ final class FilterTemplate {
             rest.add(new Part(USER.contains(place.group()), text.substring(place.end(), end)));
         }
         return new FilterTemplate(text, text.substring(0, places.getFirst().start()), rest, allows);
+    }
+
+    private static void checkLevels(String filter) {
+        // Without its $, so that wildcards may stand for the group.
+        var _ = TopicFilter.of(filter.startsWith("$share/") ? filter.substring(1) : filter);
     }
 
     private static void check(String filter) {
@@ -138,7 +155,7 @@ final class FilterTemplate {
      * The filter for a client. Null if there is none: as a name is missing, or as it would allow
      * more than a part of one level.
      */
-    private @Nullable String of(Subject subject) {
+    @Nullable String of(Subject subject) {
         if (rest.isEmpty()) {
             return text;
         }

@@ -16,10 +16,12 @@ final class MosquittoFile {
     private static final String BLANKS = "[\\s\\h]+";
 
     private final AclProblems faults;
+    private final boolean acceptsSharePrefix;
     private final List<Rule> rules = new ArrayList<>();
     private ClientSelector who = ClientSelector.ANONYMOUS;
 
-    private MosquittoFile(String file) {
+    private MosquittoFile(String file, boolean acceptsSharePrefix) {
+        this.acceptsSharePrefix = acceptsSharePrefix;
         this.faults = new AclProblems(file);
     }
 
@@ -29,7 +31,17 @@ final class MosquittoFile {
      * @throws AclException if a line is none of these
      */
     static Rules read(String file, String text) throws AclException {
-        MosquittoFile reader = new MosquittoFile(file);
+        return new Rules(file, Map.of(), parse(file, text, false));
+    }
+
+    /** The same rules, evaluated as Mosquitto does. */
+    static Policy readOrdered(String file, String text) throws AclException {
+        return MosquittoOrder.of(file, parse(file, text, true));
+    }
+
+    private static List<Rule> parse(String file, String text, boolean acceptsSharePrefix)
+            throws AclException {
+        MosquittoFile reader = new MosquittoFile(file, acceptsSharePrefix);
         int number = 0;
         for (String line : (Iterable<String>) text.lines()::iterator) {
             reader.line(++number, TextFile.strip(line));
@@ -37,7 +49,7 @@ final class MosquittoFile {
         if (!reader.faults.isEmpty()) {
             throw reader.faults.toException();
         }
-        return new Rules(file, Map.of(), reader.rules);
+        return reader.rules;
     }
 
     private void line(int number, String line) {
@@ -87,8 +99,7 @@ final class MosquittoFile {
         }
         boolean pattern = kind.equals("pattern");
         try {
-            FilterTemplate filter =
-                    pattern ? FilterTemplate.of(text, !deny) : FilterTemplate.plain(text);
+            FilterTemplate filter = filter(text, pattern, !deny);
             rules.add(
                     Rule.of(
                             number,
@@ -100,5 +111,14 @@ final class MosquittoFile {
         } catch (InvalidTopic e) {
             faults.add(number, String.valueOf(e.getMessage()));
         }
+    }
+
+    private FilterTemplate filter(String text, boolean pattern, boolean allows) {
+        if (acceptsSharePrefix) {
+            return pattern
+                    ? FilterTemplate.withPlaceholders(text, allows)
+                    : FilterTemplate.verbatim(text);
+        }
+        return pattern ? FilterTemplate.of(text, allows) : FilterTemplate.plain(text);
     }
 }

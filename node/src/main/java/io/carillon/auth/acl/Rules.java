@@ -3,9 +3,8 @@ package io.carillon.auth.acl;
 import io.carillon.auth.AccessDecision;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicSets;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * all that allow, wherever they stand.
  */
 @AnyThread
-final class Rules {
+final class Rules implements Policy {
     private final String file;
     private final int count;
     private final boolean byClientId;
     private final boolean byUserName;
-    private final Map<String, Set<String>> groupsOfUser;
+    private final Groups groups;
     private final RuleIndex publishDenied;
     private final RuleIndex publishAllowed;
     private final RuleIndex subscribeDenied;
@@ -44,14 +43,7 @@ final class Rules {
                                         !rule.who().clients().isEmpty()
                                                 || rule.filter().namesClient());
         this.byUserName = rules.stream().anyMatch(Rule::isForUsers);
-        this.groupsOfUser = new HashMap<>();
-        groups.forEach(
-                (group, users) ->
-                        users.forEach(
-                                user ->
-                                        groupsOfUser
-                                                .computeIfAbsent(user, _ -> new HashSet<>())
-                                                .add(group)));
+        this.groups = new Groups(groups);
         publishDenied = index(rules, rule -> rule.publish() && !rule.allows());
         publishAllowed = index(rules, rule -> rule.publish() && rule.allows());
         subscribeDenied = index(rules, rule -> rule.subscribe() && !rule.allows());
@@ -62,45 +54,42 @@ final class Rules {
         return new RuleIndex(rules.stream().filter(test::fits).toList());
     }
 
-    int count() {
+    @Override
+    public int count() {
         return count;
     }
 
-    /** True if somebody has other rights under another client id. */
-    boolean goByClientId() {
+    @Override
+    public boolean goByClientId() {
         return byClientId;
     }
 
-    /** True if there are rules that are only about clients with a user name. */
-    boolean goByUserName() {
+    @Override
+    public boolean goByUserName() {
         return byUserName;
     }
 
-    /**
-     * A client as rules see it.
-     *
-     * @param groups that it is in beside those of the file
-     */
-    Subject subject(@Nullable String userName, String clientId, Set<String> groups) {
-        Set<String> known =
-                userName == null ? Set.of() : groupsOfUser.getOrDefault(userName, Set.of());
-        if (groups.isEmpty()) {
-            return new Subject(userName, clientId, known);
-        }
-        Set<String> all = new HashSet<>(groups);
-        all.addAll(known);
-        return new Subject(userName, clientId, all);
+    @Override
+    public Subject subject(@Nullable String userName, String clientId, Set<String> tokenGroups) {
+        return groups.subject(userName, clientId, tokenGroups);
     }
 
-    boolean mayPublish(Subject subject, String topic, QoS qos, boolean retain) {
+    @Override
+    public boolean mayPublish(Subject subject, String topic, QoS qos, boolean retain) {
         return publishDenial(subject, topic) == null
                 && publishGrant(subject, topic, qos, retain) != null;
     }
 
     /** Whether the client may get messages of that topic. */
-    boolean mayReceive(Subject subject, String topic) {
+    @Override
+    public boolean mayReceive(Subject subject, String topic) {
         return subscribeDenied.find(subject, rule -> rule.matches(subject, topic)) == null
                 && subscribeAllowed.find(subject, rule -> rule.matches(subject, topic)) != null;
+    }
+
+    @Override
+    public boolean maySubscribe(Subject subject, TopicFilter filter, QoS qos) {
+        return maySubscribe(subject, filter.pattern(), qos);
     }
 
     /** Whether the client may get messages of all topics that a filter matches. */
@@ -146,7 +135,8 @@ final class Rules {
     }
 
     /** What {@link #mayPublish} answers, and by which rule. */
-    AccessDecision whyPublish(Subject subject, String topic, QoS qos, boolean retain) {
+    @Override
+    public AccessDecision whyPublish(Subject subject, String topic, QoS qos, boolean retain) {
         Rule denial = publishDenial(subject, topic);
         if (denial != null) {
             return decision(false, denial);
@@ -157,6 +147,16 @@ final class Rules {
         }
         Rule lesser = publishGrant(subject, topic, QoS.AT_MOST_ONCE, false);
         return lesser != null ? decision(false, lesser) : nothingAllows(topic);
+    }
+
+    @Override
+    public AccessDecision whyReceive(Subject subject, String topic) {
+        return whySubscribe(subject, topic, QoS.AT_MOST_ONCE);
+    }
+
+    @Override
+    public AccessDecision whySubscribe(Subject subject, TopicFilter filter, QoS qos) {
+        return whySubscribe(subject, filter.pattern(), qos);
     }
 
     /** What {@link #maySubscribe} answers, and by which rule. */

@@ -83,4 +83,13 @@ record YamlFields(Fields all, AclProblems faults) {
         faults.add(value.line(), "'" + name + "' is one of " + String.join(", ", words));
         return words[0];
     }
+
+    /** The clients that a rule names. */
+    ClientSelector selector() {
+        return new ClientSelector(
+                names("user"),
+                names("client"),
+                names("group"),
+                choice("anonymous", "false", "true").equals("true"));
+    }
 }

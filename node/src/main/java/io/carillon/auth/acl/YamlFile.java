@@ -16,6 +16,10 @@ final class YamlFile {
     private final AclProblems faults;
     private final Map<String, Set<String>> groups = new HashMap<>();
     private final List<Rule> rules = new ArrayList<>();
+    private final List<OrderedRule> orderedRules = new ArrayList<>();
+    private long orderedSize;
+    private boolean ordered;
+    private boolean keepsSharePrefix;
 
     private YamlFile(String file) {
         this.faults = new AclProblems(file);
@@ -26,13 +30,16 @@ final class YamlFile {
      *
      * @throws AclException if there is something else in it
      */
-    static Rules read(String file, String text) throws AclException {
+    static Policy read(String file, String text) throws AclException {
         YamlFile reader = new YamlFile(file);
         reader.document(YamlParts.read(file, text));
         if (!reader.faults.isEmpty()) {
             throw reader.faults.toException();
         }
-        return new Rules(file, reader.groups, reader.rules);
+        return reader.ordered
+                ? new OrderedRules(
+                        file, reader.groups, reader.orderedRules, reader.keepsSharePrefix)
+                : new Rules(file, reader.groups, reader.rules);
     }
 
     private void document(Yaml document) {
@@ -41,7 +48,13 @@ final class YamlFile {
             return;
         }
         YamlFields fields = new YamlFields(all, faults);
-        fields.allow("groups", "rules");
+        ordered = fields.choice("order", "deny-wins", "first-match").equals("first-match");
+        if (ordered) {
+            fields.allow("order", "sharePrefix", "groups", "rules");
+            keepsSharePrefix = fields.choice("sharePrefix", "strip", "keep").equals("keep");
+        } else {
+            fields.allow("groups", "rules", "order");
+        }
         Yaml given = all.fields().get("groups");
         if (given != null) {
             groups(given);
@@ -68,6 +81,10 @@ final class YamlFile {
             faults.add(given.line(), "a rule has 'allow:' or 'deny:', and 'topics:'");
             return;
         }
+        if (ordered) {
+            orderedRule(all);
+            return;
+        }
         List<Rule> read = new YamlRule(all, faults).read();
         long size = rules.size();
         for (Rule rule : read) {
@@ -77,6 +94,16 @@ final class YamlFile {
             faults.add(all.line(), "too many users for so many topics; put them in a group");
         } else {
             rules.addAll(read);
+        }
+    }
+
+    private void orderedRule(Fields entry) {
+        List<OrderedRule> read = new OrderedYamlRule(entry, faults).read();
+        orderedSize += read.stream().mapToLong(rule -> rule.who().names()).sum();
+        if (orderedSize > SIZE_MAX) {
+            faults.add(entry.line(), "too many users for so many topics; put them in a group");
+        } else {
+            orderedRules.addAll(read);
         }
     }
 }

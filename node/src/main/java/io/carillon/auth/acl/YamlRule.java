@@ -45,12 +45,7 @@ final class YamlRule {
         if (!publish && fields.has("retain")) {
             faults.add(rule.line(), "'retain' is about publishing; leave it out here");
         }
-        ClientSelector who =
-                new ClientSelector(
-                        fields.names("user"),
-                        fields.names("client"),
-                        fields.names("group"),
-                        fields.choice("anonymous", "false", "true").equals("true"));
+        ClientSelector who = fields.selector();
         QoS maximumQos = QoS.of(Integer.parseInt(fields.choice("maxQos", "2", "1", "0")));
         boolean retain = fields.choice("retain", "true", "false").equals("true");
         List<Rule> rules = new ArrayList<>();

@@ -60,7 +60,7 @@ final class TokenKeys implements AutoCloseable {
     }
 
     /** As many as the longest hash in use has. Source: RFC 7518, 3.2. */
-    private static int secretBytesMin(JwtConfig config) {
+    static int secretBytesMin(JwtConfig config) {
         return config.algorithms().stream()
                 .filter(each -> each.startsWith("HS"))
                 .mapToInt(each -> Integer.parseInt(each.substring(2)) / Byte.SIZE)

@@ -150,7 +150,7 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
     }
 
     /** The name and value of the header in a file. */
-    private static String[] header(Path file) throws AuthException {
+    public static String[] header(Path file) throws AuthException {
         try {
             String[] parts = TextFile.read(file).strip().split(":\\s*", 2);
             if (parts.length != 2) {

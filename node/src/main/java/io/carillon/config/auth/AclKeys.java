@@ -18,5 +18,19 @@ public final class AclKeys {
                             + " .yaml, else Mosquitto's acl_file; what it does not allow is"
                             + " forbidden");
 
+    public static final Key<Boolean> MOSQUITTO_SEMANTICS =
+            KEYS.of(
+                    "acl.mosquittoSemantics",
+                    Types.BOOLEAN,
+                    "false",
+                    "Evaluate files in Mosquitto's format as it does: grant every subscription and filter at delivery");
+
+    public static final Key<Boolean> DROP_DENIED_WILL =
+            KEYS.of(
+                    "acl.dropDeniedWill",
+                    Types.BOOLEAN,
+                    "false",
+                    "Accept a client whose will is not permitted and drop the will, instead of rejecting the client");
+
     private AclKeys() {}
 }

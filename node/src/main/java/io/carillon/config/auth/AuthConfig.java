@@ -6,6 +6,7 @@ import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Values;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The settings of authentication.
@@ -43,6 +44,20 @@ public record AuthConfig(
                     "any",
                     "Client ids that a user may have: any, user (its name), or user-prefix (its name,"
                             + " also with more behind a character like -)");
+
+    public static final Key<Boolean> USER_NAME_AS_CLIENT_ID =
+            KEYS.of(
+                    "auth.userNameAsClientId",
+                    Types.BOOLEAN,
+                    "false",
+                    "Replace each client ID with the user name; anonymous clients are rejected");
+
+    public static final Key<String> CLIENT_ID_PREFIX =
+            KEYS.optional(
+                    "auth.clientIdPrefix",
+                    Types.text(Pattern.compile("\\P{Cntrl}{1,256}"), "1 to 256 characters"),
+                    "plant-",
+                    "Reject clients whose ID does not begin with this text");
 
     static final Key<TakeoverPolicy> TAKEOVER =
             KEYS.clusterWide(

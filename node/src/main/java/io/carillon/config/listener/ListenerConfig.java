@@ -1,12 +1,13 @@
 package io.carillon.config.listener;
 
 import io.carillon.config.schema.BindAddress;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * One place where clients connect.
  *
- * @param path of WebSocket's handshake request; unused by the other types
+ * @param paths accepted in the WebSocket handshake, or {@link #ANY_PATH}; unused by the other types
  * @param tls present exactly for the types with TLS
  * @param proxy present if clients come through proxies that say who they are
  */
@@ -14,9 +15,16 @@ public record ListenerConfig(
         String name,
         ListenerType type,
         BindAddress bind,
-        String path,
+        List<String> paths,
         Optional<TlsConfig> tls,
-        Optional<ProxyConfig> proxy) {
+        Optional<ProxyConfig> proxy,
+        ListenerAccess access) {
+    public static final String ANY_PATH = "*";
+
+    /** A path at which WebSocket clients can connect. */
+    public String path() {
+        return paths.contains(ANY_PATH) ? "/mqtt" : paths.getFirst();
+    }
 
     /**
      * True if it, or its proxies, ask clients for a certificate, so that they can connect without a

@@ -10,9 +10,9 @@ import io.carillon.config.schema.Values;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The keys {@code listeners.NAME.*} and what must hold among them. */
 public final class ListenerKeys {
@@ -34,12 +34,12 @@ public final class ListenerKeys {
                     "HOST:PORT to listen at; 0.0.0.0 or [::] for all addresses, port 0 for a free"
                             + " one");
 
-    static final Key<String> PATH =
+    static final Key<List<String>> PATH =
             KEYS.of(
                     "listeners.*.path",
-                    Types.text(Pattern.compile("/[A-Za-z0-9._~/-]{0,255}"), "a path such as /mqtt"),
+                    new WebSocketPaths(),
                     "/mqtt",
-                    "Path of the WebSocket, for ws and wss");
+                    "WebSocket paths, for ws and wss; '*' accepts any");
 
     public static final Section SECTION =
             Section.of(
@@ -47,7 +47,8 @@ public final class ListenerKeys {
                     "Where clients connect, by a name of your choice; with none at all the first two.",
                     KEYS,
                     TlsKeys.KEYS,
-                    ProxyKeys.KEYS);
+                    ProxyKeys.KEYS,
+                    ListenerAccess.KEYS);
 
     private ListenerKeys() {}
 
@@ -108,7 +109,8 @@ public final class ListenerKeys {
                         bind.get(),
                         values.find(PATH, PATH.path(name)).orElseThrow(),
                         TlsKeys.from(values, name, type.get(), problems),
-                        ProxyKeys.from(values, name, problems)));
+                        ProxyKeys.from(values, name, problems),
+                        ListenerAccess.from(values, name, problems)));
     }
 
     private static void require(String name, Key<?> key, Optional<?> value, Problems problems) {

@@ -248,6 +248,13 @@ public final class MqttKeys {
                     "true",
                     "Accept shared subscriptions, $share/GROUP/FILTER");
 
+    public static final Key<Boolean> QUEUE_PREFIX =
+            KEYS.of(
+                    "mqtt.queuePrefix",
+                    Types.BOOLEAN,
+                    "false",
+                    "Treat $queue/FILTER as the shared subscription $share/$queue/FILTER, as EMQX does");
+
     public static final Key<Boolean> SUBSCRIPTION_IDENTIFIERS =
             KEYS.of(
                     "mqtt.subscriptionIdentifiers",

@@ -1,5 +1,7 @@
 package io.carillon.net.connect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
@@ -30,6 +32,11 @@ final class ConnectChecks {
                         "client ids that begin with " + prefix + " are the broker's own");
             }
         }
+        if (!connect.clientId().startsWith(listener.compatibility().clientIdPrefix())) {
+            throw new ProtocolViolation(
+                    ReasonCode.NOT_AUTHORIZED,
+                    "the client ID does not begin with auth.clientIdPrefix");
+        }
         if (connect.clientId().isEmpty() && !limits.emptyClientId()) {
             // [MQTT-3.1.3-8] [MQTT3-3.1.3-9]
             throw new ProtocolViolation(
@@ -49,5 +56,12 @@ final class ConnectChecks {
             throw new ProtocolViolation(
                     ReasonCode.RETAIN_NOT_SUPPORTED, "the will is a retained message");
         }
+    }
+
+    /** True if a user name would have been accepted as a client ID in CONNECT. */
+    static boolean isValidClientId(String name, int bytesMax) {
+        return !name.isEmpty()
+                && name.getBytes(UTF_8).length <= bytesMax
+                && OWN_IDS.stream().noneMatch(name::startsWith);
     }
 }

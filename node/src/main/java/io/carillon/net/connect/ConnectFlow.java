@@ -1,5 +1,6 @@
 package io.carillon.net.connect;
 
+import io.carillon.auth.AccessDecision;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.AuthResult.Accepted;
 import io.carillon.auth.AuthResult.Challenge;
@@ -97,7 +98,13 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                 && !ContinuedChannel.isMarked(connection.channel())) {
             throw new ProtocolViolation(ReasonCode.SERVER_BUSY, "this node is overloaded");
         }
-        Login login = connection.login(agreed.clientId(), packet.userName(), packet.password());
+        String name = packet.userName();
+        boolean renamed = connection.listener().compatibility().userNameAsClientId();
+        Login login =
+                connection.login(
+                        renamed && name != null ? name : agreed.clientId(),
+                        packet.userName(),
+                        packet.password());
         connection.gate().shutBriefly(ReadGate.Reason.CONNECTING);
         String method = agreed.method();
         if (method == null) {
@@ -131,6 +138,8 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
             return;
         }
         switch (result) {
+            case Accepted yes when connection.listener().compatibility().userNameAsClientId() ->
+                    attachAsUser(agreed, yes);
             case Accepted yes -> attach(agreed, yes);
             case Challenge(byte[] data) -> {
                 // [MQTT-4.12.0-2] [MQTT-4.12.0-5]
@@ -148,10 +157,39 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         }
     }
 
+    /** Uses the authenticated name, which a certificate or token may set apart from CONNECT's. */
+    private void attachAsUser(NegotiatedOptions agreed, Accepted verdict) {
+        String user = verdict.identity().userName();
+        if (user == null
+                || !ConnectChecks.isValidClientId(
+                        user, broker.decoderLimits().clientIdBytesMax())) {
+            connection.close(
+                    ReasonCode.NOT_AUTHORIZED,
+                    "userNameAsClientId requires a user name that is a valid client ID");
+            return;
+        }
+        Identity identity = verdict.identity().withClientId(user);
+        Refused banned = broker.access().whyExpelled(identity);
+        if (banned != null) {
+            connection.close(ReasonCode.NOT_AUTHORIZED, banned.cause());
+            return;
+        }
+        NegotiatedOptions renamed = agreed.withClientId(user);
+        negotiated = renamed;
+        attach(renamed, new Accepted(identity, verdict.data()));
+    }
+
     private void attach(NegotiatedOptions agreed, Accepted verdict) {
         accepted = verdict;
         Connect asked = agreed.connect();
         Identity identity = verdict.identity();
+        AccessDecision permission = broker.access().whyConnect(identity);
+        if (!permission.allowed()) {
+            connection.close(
+                    ReasonCode.NOT_AUTHORIZED,
+                    "the ACL denies the connection" + permission.inBrackets());
+            return;
+        }
         Will will = asked.will();
         if (will != null
                 && !PublishPermission.toPublish(
@@ -160,10 +198,17 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                         will.message().topic(),
                         will.qos(),
                         will.retain())) {
-            connection.close(
-                    ReasonCode.NOT_AUTHORIZED,
-                    "the will may not be published to " + will.message().topic());
-            return;
+            if (!connection.listener().compatibility().dropDeniedWill()) {
+                connection.close(
+                        ReasonCode.NOT_AUTHORIZED,
+                        "the will may not be published to " + will.message().topic());
+                return;
+            }
+            LOG.info(
+                    "dropping the will of client {}: it may not publish to {}",
+                    agreed.clientId(),
+                    will.message().topic());
+            will = null;
         }
         String user = identity.userName();
         UserQuota users = open.users();

@@ -1,7 +1,6 @@
 package io.carillon.net.connect;
 
 import io.carillon.auth.AuthResult.Refused;
-import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.OnEventLoop;
@@ -17,7 +16,6 @@ import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
@@ -145,8 +143,9 @@ public final class ConnectedStage implements Stage {
             }
             case Unsubscribe request -> {
                 demanding = true;
-                SubscribeFlow.check(request);
-                session.unsubscribe(request);
+                new SubscribeFlow(connection, broker, client, session instanceof DurableLink)
+                        .check(request)
+                        .ifPresent(session::unsubscribe);
             }
             // [MQTT-3.12.4-1] [MQTT3-3.12.4-1]
             case Pingreq _ -> connection.write(PINGRESP);
@@ -298,11 +297,7 @@ public final class ConnectedStage implements Stage {
                         like.message().topic(),
                         like.qos(),
                         like.retain()),
-                broker.access()
-                        .whySubscribe(
-                                client.identity(),
-                                Authorizer.filterOf(like.message().topic()),
-                                QoS.AT_MOST_ONCE),
+                broker.access().whyReceive(client.identity(), like.message().topic()),
                 session.state(like.message()),
                 connection.decisions());
     }

@@ -10,7 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param name its name in the configuration
  * @param transport how bytes travel, for logs and access rules
  */
-public record ListenerInfo(String name, Transport transport, ClientCertificates certificates) {
+public record ListenerInfo(
+        String name,
+        Transport transport,
+        ClientCertificates certificates,
+        Compatibility compatibility) {
+    public ListenerInfo(String name, Transport transport, ClientCertificates certificates) {
+        this(name, transport, certificates, Compatibility.NONE);
+    }
 
     /** The transport below MQTT. */
     public enum Transport {

@@ -29,6 +29,10 @@ public record NegotiatedOptions(
                 keepAlive(connect.keepAliveSeconds(), limits.keepAliveSecondsMax()));
     }
 
+    public NegotiatedOptions withClientId(String id) {
+        return new NegotiatedOptions(connect, id, sessionExpirySeconds, keepAliveSeconds);
+    }
+
     /** The method of enhanced authentication, or null. */
     public @Nullable String method() {
         return connect.properties().authenticationMethod();
@@ -68,7 +72,7 @@ public record NegotiatedOptions(
             // [MQTT-3.2.2-22]
             properties.serverKeepAliveSeconds(keepAliveSeconds);
         }
-        if (!clientId.equals(connect.clientId())) {
+        if (connect.clientId().isEmpty()) {
             // [MQTT-3.1.3-7]
             properties.assignedClientId(clientId);
         }

@@ -98,7 +98,7 @@ final class ChannelSetup extends ChannelInitializer<Channel> {
                                     .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
                                     .setMaxHeaderSize(REQUEST_HEADER_BYTES_MAX)));
             pipeline.addLast(new HttpObjectAggregator(REQUEST_BODY_BYTES_MAX, true));
-            pipeline.addLast(new WebSocketGate(listener.path(), counts.webSocketRefusals()));
+            pipeline.addLast(new WebSocketGate(listener.paths(), counts.webSocketRefusals()));
         }
         pipeline.addLast(top);
     }

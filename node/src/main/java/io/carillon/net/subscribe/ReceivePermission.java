@@ -7,8 +7,8 @@ import io.carillon.mqtt.packet.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks deliveries by subscriptions that were made under other access rules. The topic decides;
- * what was decided of the last {@value #SLOTS} is remembered.
+ * Checks deliveries that the check at SUBSCRIBE does not cover. The topic decides; what was decided
+ * of the last {@value #SLOTS} is remembered.
  */
 @OnEventLoop
 final class ReceivePermission {

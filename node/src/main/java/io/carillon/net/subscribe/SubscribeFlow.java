@@ -1,5 +1,6 @@
 package io.carillon.net.subscribe;
 
+import io.carillon.auth.AccessDecision;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
@@ -9,7 +10,9 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
@@ -17,7 +20,9 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SubscribeCommand;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,21 +136,45 @@ public final class SubscribeFlow {
     }
 
     /** [MQTT-4.13.1-1] [MQTT3-4.8.0-1] SUBACK refuses what is a filter and not accepted. */
-    private static TopicFilter filter(String text) {
+    private TopicFilter filter(String text) {
         try {
-            return TopicFilter.of(text);
+            return TopicFilter.of(connection.listener().compatibility().standardFilter(text));
         } catch (InvalidTopic e) {
             throw new ProtocolViolation(ReasonCode.PROTOCOL_ERROR, String.valueOf(e.getMessage()));
         }
     }
 
     /**
-     * Looks whether all of these are filters.
+     * The request for the session. Empty if the ACL denies a filter: then the whole request has
+     * been rejected.
      *
-     * @throws ProtocolViolation if one is none
+     * @throws ProtocolViolation if a filter is invalid
      */
-    public static void check(Unsubscribe packet) {
-        packet.filters().forEach(SubscribeFlow::filter);
+    public Optional<Unsubscribe> check(Unsubscribe packet) {
+        List<TopicFilter> filters = packet.filters().stream().map(this::filter).toList();
+        for (TopicFilter filter : filters) {
+            AccessDecision decision = broker.access().whyUnsubscribe(client.identity(), filter);
+            if (!decision.allowed()) {
+                LOG.info(
+                        "client {} at {} may not unsubscribe from {}{}",
+                        client.id(),
+                        connection.address(),
+                        filter,
+                        decision.inBrackets());
+                connection.write(
+                        new Unsuback(
+                                packet.packetId(),
+                                Collections.nCopies(filters.size(), ReasonCode.NOT_AUTHORIZED),
+                                null,
+                                UserProperties.NONE));
+                return Optional.empty();
+            }
+        }
+        return Optional.of(
+                new Unsubscribe(
+                        packet.packetId(),
+                        filters.stream().map(TopicFilter::text).toList(),
+                        packet.userProperties()));
     }
 
     private SubscribeCommand.Refused unsupported(ReasonCode reason, String cause) {

@@ -39,6 +39,8 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     /** Under these rules all subscriptions were checked that were made under them. */
     private final long rules;
 
+    private final boolean filtered;
+
     private @Nullable ReceivePermission permission;
     private final TransientSession session;
     private @Nullable RetainedFeed retained;
@@ -56,6 +58,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         this.clientId = client.id();
         this.identity = client.identity();
         this.rules = broker.access().generation();
+        this.filtered = broker.access().filtersDeliveries(identity);
         this.session = new TransientSession(receiveMaximum, broker.limits().queue(), this);
     }
 
@@ -218,9 +221,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return connection.deliveryLoop().earliestMillis(broker.clock());
     }
 
-    /** Who has subscribed under the rules in force may get what comes. */
+    /** The check at SUBSCRIBE suffices unless the ACL has changed or filters deliveries. */
     private boolean mayGet(Topic topic) {
-        return broker.access().generation() == rules || permission().includes(topic);
+        return (!filtered && broker.access().generation() == rules) || permission().includes(topic);
     }
 
     private ReceivePermission permission() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.testing.Cost;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +19,7 @@ final class AclFuzzTest {
             List.of("a", "a/b", "a/b/c", "$SYS/x", "/", "ann/press", "devices/press/up");
 
     private interface Reader {
-        Rules read(String file, String text) throws AclException;
+        Policy read(String file, String text) throws AclException;
     }
 
     @FuzzTest
@@ -29,10 +30,11 @@ final class AclFuzzTest {
     @FuzzTest
     void mosquittoOrAclException(byte[] input) {
         Cost.check(input.length, () -> check(MosquittoFile::read, input));
+        Cost.check(input.length, () -> check(MosquittoFile::readOrdered, input));
     }
 
     private static void check(Reader reader, byte[] input) {
-        Rules rules;
+        Policy rules;
         try {
             rules = reader.read("fuzz", new String(input, UTF_8));
         } catch (AclException e) {
@@ -46,12 +48,13 @@ final class AclFuzzTest {
         check(rules, rules.subject("", "a/#", Set.of()));
     }
 
-    private static void check(Rules rules, Subject subject) {
+    private static void check(Policy rules, Subject subject) {
         for (String topic : TOPICS) {
-            boolean subscribe = rules.maySubscribe(subject, topic, QoS.AT_MOST_ONCE);
-            if (subscribe != rules.mayReceive(subject, topic)
+            TopicFilter filter = TopicFilter.of(topic);
+            boolean subscribe = rules.maySubscribe(subject, filter, QoS.AT_MOST_ONCE);
+            if ((subscribe != rules.mayReceive(subject, topic) && !rules.filtersDeliveries())
                     || subscribe
-                            != rules.whySubscribe(subject, topic, QoS.AT_MOST_ONCE).allowed()) {
+                            != rules.whySubscribe(subject, filter, QoS.AT_MOST_ONCE).allowed()) {
                 throw new AssertionError("two answers on getting " + topic);
             }
             boolean publish = rules.mayPublish(subject, topic, QoS.EXACTLY_ONCE, true);
@@ -59,7 +62,8 @@ final class AclFuzzTest {
                 throw new AssertionError("two answers on publishing to " + topic);
             }
         }
-        if (rules.maySubscribe(subject, "#", QoS.AT_MOST_ONCE)
+        if (!rules.filtersDeliveries()
+                && rules.maySubscribe(subject, TopicFilter.of("#"), QoS.AT_MOST_ONCE)
                 && !rules.mayReceive(subject, "a/b/c")) {
             throw new AssertionError("all topics are allowed, and one of them isn't");
         }

@@ -20,6 +20,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
@@ -89,7 +90,7 @@ class WebSocketFuzzTest {
                 new EmbeddedChannel(
                         new HttpServerCodec(),
                         new HttpObjectAggregator(1 << 10, true),
-                        new WebSocketGate("/mqtt", new LongAdder()),
+                        new WebSocketGate(List.of("/mqtt"), new LongAdder()),
                         top);
         if (open) {
             channel.writeInbound(Unpooled.copiedBuffer(REQUEST, US_ASCII));

@@ -8,6 +8,7 @@ import static io.netty.handler.codec.http.HttpHeaderNames.SEC_WEBSOCKET_VERSION;
 import static io.netty.handler.codec.http.HttpHeaderNames.UPGRADE;
 
 import io.carillon.api.access.ForwardingHeaders;
+import io.carillon.config.listener.ListenerConfig;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.listen.channel.ForwardedRequest;
 import io.carillon.net.listen.channel.WebOrigin;
@@ -44,12 +45,12 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
     /** The standard's name, and the one that clients of MQTT 3.1 ask for. */
     private static final List<String> SUB_PROTOCOLS = List.of("mqtt", "mqttv3.1");
 
-    private final String path;
+    private final List<String> paths;
     private final LongAdder refusals;
 
     /** A gate for one connection. */
-    public WebSocketGate(String path, LongAdder refusals) {
-        this.path = path;
+    public WebSocketGate(List<String> paths, LongAdder refusals) {
+        this.paths = paths;
         this.refusals = refusals;
     }
 
@@ -57,11 +58,12 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         if (request.decoderResult().isFailure()) {
             refuse(context, malformed(request.decoderResult().cause()), "the request is malformed");
-        } else if (!pathOf(request.uri()).equals(path)) {
+        } else if (!paths.contains(ListenerConfig.ANY_PATH)
+                && !paths.contains(pathOf(request.uri()))) {
             refuse(
                     context,
                     HttpResponseStatus.NOT_FOUND,
-                    "nothing is here; MQTT over WebSocket is at " + path);
+                    "nothing is here; MQTT over WebSocket is at " + String.join(", ", paths));
         } else if (!isUpgrade(request)) {
             refuse(
                     context,

@@ -1,0 +1,23 @@
+package io.carillon.auth;
+
+import io.carillon.loop.AnyThread;
+import java.util.function.Consumer;
+
+/** Gives a client that is accepted as anonymous the user name it claims, without verifying it. */
+@AnyThread
+public record TrustedUserNames(Authenticator anonymous) implements Authenticator {
+    @Override
+    public void authenticate(Login login, Consumer<AuthResult.Final> answer) {
+        String name = login.userName();
+        anonymous.authenticate(
+                login,
+                verdict -> {
+                    answer.accept(
+                            name != null
+                                            && !name.isEmpty()
+                                            && verdict instanceof AuthResult.Accepted
+                                    ? new AuthResult.Accepted(Identity.of(name, login))
+                                    : verdict);
+                });
+    }
+}

@@ -1,0 +1,114 @@
+package io.carillon.auth.acl;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.topic.TopicSets;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A rule of a first-match ACL.
+ *
+ * @param filter null for every topic, including those that begin with {@code $}
+ * @param condition further requirements for the rule to match
+ */
+record OrderedRule(
+        int line,
+        boolean allows,
+        Action action,
+        ClientSelector who,
+        @Nullable FilterTemplate filter,
+        Match match,
+        Predicate<Request> condition) {
+    /** What a client attempts. */
+    enum Action {
+        CONNECT("connect"),
+        PUBLISH("publish"),
+        SUBSCRIBE("subscribe"),
+        RECEIVE("receive"),
+        UNSUBSCRIBE("unsubscribe");
+
+        final String word;
+
+        Action(String word) {
+            this.word = word;
+        }
+    }
+
+    /** How the rule's filter is compared with the request's topic or filter. */
+    enum Match {
+        /** The rule's filter covers it, level by level. */
+        FILTER,
+        /** The same, and a leading wildcard also covers a level that begins with {@code $}. */
+        INCLUDING_DOLLAR,
+        /** The texts are equal. */
+        EXACT
+    }
+
+    /**
+     * An attempt to authorize.
+     *
+     * @param topic the topic or filter that rules are compared with
+     * @param written the same with its {@code $share/GROUP/}, for rules that name that prefix
+     */
+    record Request(Subject subject, String topic, String written, QoS qos, boolean retain) {
+        static Request of(Subject subject, String topic) {
+            return new Request(subject, topic, topic, QoS.AT_MOST_ONCE, false);
+        }
+
+        boolean hasWildcardTopic() {
+            return hasWildcard(topic);
+        }
+
+        boolean hasWildcardName() {
+            return hasWildcard(subject.clientId()) || hasWildcard(subject.userName());
+        }
+
+        private static boolean hasWildcard(@Nullable String text) {
+            return text != null && (text.indexOf('+') >= 0 || text.indexOf('#') >= 0);
+        }
+    }
+
+    boolean matches(Request request) {
+        return who.includes(request.subject()) && condition.test(request) && matchesTopic(request);
+    }
+
+    private boolean matchesTopic(Request request) {
+        if (filter == null) {
+            return true;
+        }
+        String own = filter.of(request.subject());
+        if (own == null) {
+            return false;
+        }
+        String topic = own.startsWith("$share/") ? request.written() : request.topic();
+        return switch (match) {
+            case EXACT -> own.equals(topic);
+            case FILTER -> covers(own, topic);
+            // Behind a common first level, $ is an ordinary character.
+            case INCLUDING_DOLLAR -> covers("/" + own, "/" + topic);
+        };
+    }
+
+    private static boolean covers(String own, String topic) {
+        return TopicSets.matches(own, topic)
+                && (!topic.endsWith("#")
+                        || (own.endsWith("#") && TopicSets.levels(own) <= TopicSets.levels(topic)));
+    }
+
+    boolean namesClient() {
+        return !who.clients().isEmpty() || (filter != null && filter.namesClient());
+    }
+
+    boolean namesUser() {
+        return !who.users().isEmpty()
+                || !who.groups().isEmpty()
+                || (filter != null && filter.namesUser());
+    }
+
+    @Override
+    public String toString() {
+        return (allows ? "allow " : "deny ")
+                + action.word
+                + (filter == null ? "" : " " + filter.text());
+    }
+}

@@ -1,0 +1,181 @@
+package io.carillon.auth.acl;
+
+import io.carillon.auth.AccessDecision;
+import io.carillon.auth.acl.OrderedRule.Action;
+import io.carillon.auth.acl.OrderedRule.Request;
+import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ACL in which the first matching rule decides. Without a match a client may connect and
+ * unsubscribe, and nothing else.
+ */
+@AnyThread
+final class OrderedRules implements Policy {
+    private final String file;
+    private final Groups groups;
+    private final List<OrderedRule> rules;
+    private final boolean keepsSharePrefix;
+
+    // Ascending positions in the rules, so that a check skips the rules of other clients.
+    private final List<Integer> forAll = new ArrayList<>();
+    private final Map<String, List<Integer>> byClient = new HashMap<>();
+    private final Map<String, List<Integer>> byUser = new HashMap<>();
+    private final Map<String, List<Integer>> byGroup = new HashMap<>();
+
+    /** With {@code keepsSharePrefix}, a rule for {@code a} does not match {@code $share/g/a}. */
+    OrderedRules(
+            String file,
+            Map<String, Set<String>> groups,
+            List<OrderedRule> rules,
+            boolean keepsSharePrefix) {
+        this.file = file;
+        this.groups = new Groups(groups);
+        this.rules = List.copyOf(rules);
+        this.keepsSharePrefix = keepsSharePrefix;
+        for (int i = 0; i < rules.size(); i++) {
+            ClientSelector who = rules.get(i).who();
+            if (!who.clients().isEmpty()) {
+                index(i, who.clients(), byClient);
+            } else if (!who.users().isEmpty()) {
+                index(i, who.users(), byUser);
+            } else if (!who.groups().isEmpty()) {
+                index(i, who.groups(), byGroup);
+            } else {
+                forAll.add(i);
+            }
+        }
+    }
+
+    private static void index(int position, Set<String> names, Map<String, List<Integer>> index) {
+        names.forEach(name -> index.computeIfAbsent(name, _ -> new ArrayList<>()).add(position));
+    }
+
+    @Override
+    public int count() {
+        return rules.size();
+    }
+
+    @Override
+    public boolean goByClientId() {
+        return rules.stream()
+                .anyMatch(rule -> rule.action() != Action.CONNECT && rule.namesClient());
+    }
+
+    @Override
+    public boolean goByUserName() {
+        return rules.stream().anyMatch(OrderedRule::namesUser);
+    }
+
+    @Override
+    public boolean filtersDeliveries() {
+        return true;
+    }
+
+    @Override
+    public Subject subject(@Nullable String userName, String clientId, Set<String> tokenGroups) {
+        return groups.subject(userName, clientId, tokenGroups);
+    }
+
+    @Override
+    public boolean mayPublish(Subject subject, String topic, QoS qos, boolean retain) {
+        return allows(Action.PUBLISH, new Request(subject, topic, topic, qos, retain));
+    }
+
+    @Override
+    public boolean maySubscribe(Subject subject, TopicFilter filter, QoS qos) {
+        return allows(Action.SUBSCRIBE, request(subject, filter, qos));
+    }
+
+    @Override
+    public boolean mayReceive(Subject subject, String topic) {
+        return allows(Action.RECEIVE, Request.of(subject, topic));
+    }
+
+    @Override
+    public AccessDecision whyPublish(Subject subject, String topic, QoS qos, boolean retain) {
+        return explain(Action.PUBLISH, new Request(subject, topic, topic, qos, retain));
+    }
+
+    @Override
+    public AccessDecision whySubscribe(Subject subject, TopicFilter filter, QoS qos) {
+        return explain(Action.SUBSCRIBE, request(subject, filter, qos));
+    }
+
+    @Override
+    public AccessDecision whyReceive(Subject subject, String topic) {
+        return explain(Action.RECEIVE, Request.of(subject, topic));
+    }
+
+    @Override
+    public AccessDecision whyConnect(Subject subject) {
+        return explain(Action.CONNECT, Request.of(subject, ""));
+    }
+
+    @Override
+    public AccessDecision whyUnsubscribe(Subject subject, TopicFilter filter) {
+        return explain(Action.UNSUBSCRIBE, request(subject, filter, QoS.AT_MOST_ONCE));
+    }
+
+    private Request request(Subject subject, TopicFilter filter, QoS qos) {
+        return new Request(
+                subject,
+                keepsSharePrefix ? filter.text() : filter.pattern(),
+                filter.text(),
+                qos,
+                false);
+    }
+
+    private boolean allows(Action action, Request request) {
+        OrderedRule rule = first(action, request);
+        return rule != null && rule.allows();
+    }
+
+    private AccessDecision explain(Action action, Request request) {
+        OrderedRule rule = first(action, request);
+        if (rule != null) {
+            String place = rule.line() == 0 ? "acl.mosquittoSemantics" : file + ":" + rule.line();
+            return new AccessDecision(rule.allows(), place + ": " + rule);
+        }
+        return action == Action.CONNECT || action == Action.UNSUBSCRIBE
+                ? AccessDecision.UNRESTRICTED
+                : new AccessDecision(false, "no rule of " + file + " allows " + request.written());
+    }
+
+    private @Nullable OrderedRule first(Action action, Request request) {
+        Subject subject = request.subject();
+        int first = earlier(byClient.get(subject.clientId()), rules.size(), action, request);
+        if (subject.userName() != null) {
+            first = earlier(byUser.get(subject.userName()), first, action, request);
+        }
+        for (String group : subject.groups()) {
+            first = earlier(byGroup.get(group), first, action, request);
+        }
+        first = earlier(forAll, first, action, request);
+        return first < rules.size() ? rules.get(first) : null;
+    }
+
+    /** The first matching position below {@code limit}, or {@code limit}. */
+    private int earlier(
+            @Nullable List<Integer> positions, int limit, Action action, Request request) {
+        if (positions != null) {
+            for (int position : positions) {
+                if (position >= limit) {
+                    break;
+                }
+                OrderedRule rule = rules.get(position);
+                if (rule.action() == action && rule.matches(request)) {
+                    return position;
+                }
+            }
+        }
+        return limit;
+    }
+}

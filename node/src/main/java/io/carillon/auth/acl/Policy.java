@@ -1,0 +1,46 @@
+package io.carillon.auth.acl;
+
+import io.carillon.auth.AccessDecision;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of one ACL file, however they are evaluated. Immutable. */
+interface Policy {
+    int count();
+
+    /** True if permissions depend on the client ID. */
+    boolean goByClientId();
+
+    /** True if some rules apply only to authenticated users. */
+    boolean goByUserName();
+
+    /** A client as the rules see it, with the file's groups added to those of its token. */
+    Subject subject(@Nullable String userName, String clientId, Set<String> groups);
+
+    boolean mayPublish(Subject subject, String topic, QoS qos, boolean retain);
+
+    boolean maySubscribe(Subject subject, TopicFilter filter, QoS qos);
+
+    boolean mayReceive(Subject subject, String topic);
+
+    AccessDecision whyPublish(Subject subject, String topic, QoS qos, boolean retain);
+
+    AccessDecision whySubscribe(Subject subject, TopicFilter filter, QoS qos);
+
+    AccessDecision whyReceive(Subject subject, String topic);
+
+    default AccessDecision whyConnect(Subject subject) {
+        return AccessDecision.UNRESTRICTED;
+    }
+
+    default AccessDecision whyUnsubscribe(Subject subject, TopicFilter filter) {
+        return AccessDecision.UNRESTRICTED;
+    }
+
+    /** True if a granted subscription may match topics that the client must not receive. */
+    default boolean filtersDeliveries() {
+        return false;
+    }
+}

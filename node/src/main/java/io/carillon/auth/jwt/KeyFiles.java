@@ -1,0 +1,22 @@
+package io.carillon.auth.jwt;
+
+import io.carillon.auth.AuthException;
+import io.carillon.auth.remote.RemoteService;
+import io.carillon.config.auth.JwtConfig;
+import java.nio.file.Path;
+
+/** Validates the files of {@code auth.jwt} without contacting the issuer. */
+public final class KeyFiles {
+    private KeyFiles() {}
+
+    public static void check(JwtConfig config) throws AuthException {
+        if (config.secret().isPresent()) {
+            KeyReader.secret(config.secret().get(), TokenKeys.secretBytesMin(config));
+        }
+        switch (config.keys().orElse(null)) {
+            case null -> {}
+            case JwtConfig.PublicKeys.File(Path file) -> KeyReader.publicKeys(file);
+            case JwtConfig.PublicKeys.Url url -> new RemoteService(url.service()).close();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.carillon.config.listener;
+
+import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.config.auth.AuthConfig;
+import io.carillon.config.auth.CertificateConfig;
+import io.carillon.config.auth.CertificateName;
+import io.carillon.config.auth.PasswordConfig;
+import io.carillon.config.schema.Key;
+import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Problems;
+import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Values;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A listener's own authentication and authorization. An empty value inherits the global key. */
+public record ListenerAccess(
+        Optional<AnonymousPolicy> allowAnonymous,
+        Optional<Path> passwordFile,
+        Optional<CertificateName> certificateUserName,
+        Optional<Boolean> userNameAsClientId,
+        boolean trustUserName,
+        Optional<Path> aclFile) {
+    public static final ListenerAccess INHERITED =
+            new ListenerAccess(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    Optional.empty());
+
+    public static final KeyGroup KEYS = new KeyGroup();
+
+    static final Key<AnonymousPolicy> ALLOW_ANONYMOUS =
+            KEYS.optional(
+                    "listeners.*.auth.allowAnonymous",
+                    Types.choice(AnonymousPolicy.class),
+                    "false",
+                    "Replaces auth.allowAnonymous at this listener");
+
+    public static final Key<Path> PASSWORD_FILE =
+            KEYS.optional(
+                    "listeners.*.auth.passwordFile",
+                    Types.PATH,
+                    "mqtt-users",
+                    "Replaces auth.passwords.file at this listener");
+
+    static final Key<CertificateName> CERTIFICATE_USER_NAME =
+            KEYS.optional(
+                    "listeners.*.auth.certificateUserName",
+                    Types.choice(CertificateName.class),
+                    "cn",
+                    "Replaces auth.certificate.userName at this listener");
+
+    static final Key<Boolean> USER_NAME_AS_CLIENT_ID =
+            KEYS.optional(
+                    "listeners.*.auth.userNameAsClientId",
+                    Types.BOOLEAN,
+                    "false",
+                    "Replaces auth.userNameAsClientId at this listener");
+
+    static final Key<Boolean> TRUST_USER_NAME =
+            KEYS.optional(
+                    "listeners.*.auth.trustUserName",
+                    Types.BOOLEAN,
+                    "false",
+                    "Accept the unverified user name of an anonymous client, as Mosquitto does without a password file");
+
+    static final Key<Path> ACL_FILE =
+            KEYS.optional(
+                    "listeners.*.acl.file",
+                    Types.PATH,
+                    "acl.yaml",
+                    "Replaces acl.file at this listener");
+
+    static ListenerAccess from(Values values, String name, Problems problems) {
+        return new ListenerAccess(
+                values.find(ALLOW_ANONYMOUS, ALLOW_ANONYMOUS.path(name)),
+                values.file(PASSWORD_FILE, PASSWORD_FILE.path(name), problems),
+                values.find(CERTIFICATE_USER_NAME, CERTIFICATE_USER_NAME.path(name)),
+                values.find(USER_NAME_AS_CLIENT_ID, USER_NAME_AS_CLIENT_ID.path(name)),
+                values.find(TRUST_USER_NAME, TRUST_USER_NAME.path(name)).orElse(false),
+                values.file(ACL_FILE, ACL_FILE.path(name), problems));
+    }
+
+    /** The effective authentication settings at this listener. */
+    public AuthConfig applyTo(AuthConfig global) {
+        return new AuthConfig(
+                allowAnonymous.orElse(global.allowAnonymous()),
+                global.clientId(),
+                global.takeover(),
+                global.failuresMax(),
+                new CertificateConfig(
+                        certificateUserName.orElse(global.certificate().userName()),
+                        global.certificate().clientId()),
+                passwordFile.map(PasswordConfig::new).or(global::passwords),
+                global.jwt(),
+                global.webhook());
+    }
+
+    /** True if clients can connect here whatever the global settings are. */
+    public boolean admitsClients() {
+        return passwordFile.isPresent()
+                || allowAnonymous.orElse(AnonymousPolicy.FALSE) != AnonymousPolicy.FALSE;
+    }
+}
