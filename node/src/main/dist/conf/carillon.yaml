@@ -479,7 +479,13 @@ sinks:
       # The table; without columns it is made if it isn't there
       #table: mqtt_messages
       # Templates by the columns of a table of yours
-      #columns: time=${time}, celsius=${payload.temperature}
+      #columns: time=${time}, device=${client}, celsius=${payload.temperature}
+      # Upsert: a message replaces the row with the same values in these columns
+      #keyColumns: device
+      # Time zone of times without an offset, in messages and in timestamp columns
+      #timeZone: Europe/Berlin
+      # Whether a number or time with more precision than its column is rounded instead of rejected
+      #round: false
   #stream:
     #topics: sensors/#
     #kafka:
@@ -491,6 +497,8 @@ sinks:
       #key: '${topic}'
       # Template of its value
       #value: '${payload}'
+      # Whether clearing a retained message writes a tombstone (a null value)
+      #tombstones: true
       # Templates of its headers, by name
       #headers: client=${client}
       # Compression: none, lz4, zstd, gzip or snappy
@@ -506,7 +514,7 @@ sinks:
   #service:
     #topics: sensors/#
     #http:
-      # Where messages are posted
+      # Where messages are posted; path and query may have fields
       #url: https://example.org/mqtt
       # Whether a request has a JSON array of messages instead of one
       #array: false

@@ -112,3 +112,4 @@ rows:
           "{{sink}} retries": sum by (sink) (rate(carillon_sink_retries_total{$on}[$__rate_interval])) or on () vector(0)
           "{{sink}} dead letters": sum by (sink) (rate(carillon_sink_dead_letters_total{$on}[$__rate_interval])) or on () vector(0)
           "{{sink}} dropped": sum by (sink) (rate(carillon_sink_dropped_total{$on}[$__rate_interval])) or on () vector(0)
+          "{{sink}} lost by the target": sum by (sink) (rate(carillon_sink_lost_total{$on}[$__rate_interval])) or on () vector(0)

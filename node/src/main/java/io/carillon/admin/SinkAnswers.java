@@ -60,6 +60,7 @@ public record SinkAnswers(
                 .addAllTopics(config.topics().stream().map(TopicFilter::text).toList())
                 .setPassed(status.passed())
                 .setRetries(status.retries())
+                .setLost(status.lost())
                 .setDeadLetters(status.deadLetters())
                 .setDropped(status.dropped())
                 .setRefused(status.refused());

@@ -67,7 +67,7 @@ public final class EffectiveConfig {
                             String text =
                                     key.secret()
                                             ? YamlWriter.value("", "****")
-                                            : YamlWriter.value(value, key.type().format(value));
+                                            : YamlWriter.value(value, key.type().display(value));
                             Origin origin = values.origin(path);
                             String remark = origin.equals(Origin.DEFAULT) ? "" : origin.text();
                             yaml.entry(path, text, YamlWriter.Style.ACTIVE, remark);

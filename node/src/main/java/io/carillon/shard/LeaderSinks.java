@@ -109,6 +109,16 @@ final class LeaderSinks {
         whenDurable(shard, true, done);
     }
 
+    /** See {@link SinkQueues#recordWritten}. */
+    long recordWritten(SinkSession session, long position) {
+        SinkSession stored = queue(session).session;
+        if (stored.written() != position) {
+            shard.journal().requireRoom();
+            sessions.save(stored.withWritten(position));
+        }
+        return stored.written();
+    }
+
     /** Pauses or resumes the queues of a sink; answers how many there are here. */
     void pause(String sink, boolean paused, CompletableFuture<Integer> done) {
         int count = 0;

@@ -91,6 +91,11 @@ public final class SinkQueues {
         return ask(shardOf(session), here -> here.passedOn(session, oldest));
     }
 
+    /** Stores the position that the target has committed; answers the one stored before. */
+    public CompletableFuture<Long> recordWritten(SinkSession session, long position) {
+        return ask(shardOf(session), here -> here.recordWritten(session, position));
+    }
+
     private int shardOf(SinkSession session) {
         return shards.number(session.clientId());
     }

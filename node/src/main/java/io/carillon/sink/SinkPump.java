@@ -3,23 +3,21 @@ package io.carillon.sink;
 import static io.carillon.sink.QueueLost.await;
 
 import io.carillon.config.sink.SinkConfig;
+import io.carillon.record.Queued;
 import io.carillon.remote.BackOff;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.sink.api.Position;
-import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.RetryLater;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
+import io.carillon.sink.api.WriteTimedOut;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -45,12 +43,20 @@ final class SinkPump implements Runnable {
     private final SinkConfig.Batch batch;
     private final DeadLetters deadLetters;
     private final BackOff backOff;
+    private final Backlog backlog = new ShardBacklog();
+    private final BatchWriter writer;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private volatile boolean enrolled;
     private SinkSession session;
 
-    /** The target has all below this place, whatever the queue says after a change of leaders. */
-    private long next;
+    /** Whether the target keeps a position, which the queue then records too. */
+    private boolean transactional;
+
+    /**
+     * Servers and poolers close idle connections, so the first failure after a success is retried
+     * at once.
+     */
+    private boolean mayReconnect = true;
 
     /**
      * @param wanted the queue as it is made if it isn't there
@@ -62,6 +68,11 @@ final class SinkPump implements Runnable {
         this.deadLetters = new DeadLetters(sink);
         this.backOff = new BackOff(sink.config().retryMillisMax(), new Random());
         this.session = wanted;
+        this.writer =
+                new BatchWriter(
+                        backlog,
+                        sink.config().target().takesBatches() ? batch.messagesMax() : 1,
+                        System::nanoTime);
     }
 
     /** Whether all nodes send the queue its messages. Any thread. */
@@ -102,14 +113,22 @@ final class SinkPump implements Runnable {
     /** One connection to the target, and the pause after its failure. */
     private void connect() throws QueueLost, InterruptedException {
         long delayMillis;
+        boolean connected = false;
         try (SinkTarget target =
                 SinkTargets.open(sink.config(), session.queueId(), sink.config().timeoutMillis())) {
+            transactional = target.isTransactional();
             resume(target.position());
+            connected = true;
             while (!isStopped()) {
                 passOn(target, nextBatch());
             }
             return;
         } catch (IOException e) {
+            if (connected && transactional && mayReconnect && !(e instanceof WriteTimedOut)) {
+                LOG.debug("sink {}: {}; reconnecting", sink.name(), e.getMessage());
+                mayReconnect = false;
+                return;
+            }
             delayMillis =
                     Math.max(backOff.next(), e instanceof RetryLater later ? later.millis() : 0);
             failed(String.valueOf(e.getMessage()), delayMillis);
@@ -123,102 +142,93 @@ final class SinkPump implements Runnable {
 
     /** Goes on where the target is, if it is at a message of this queue. */
     private void resume(Optional<Position> stored) throws QueueLost, InterruptedException {
-        if (stored.isPresent()) {
-            // A deposed leader lacks the newest messages, and would take the position for
-            // another's.
+        // A deposed leader lacks the newest messages, and would misread the position.
+        if (transactional) {
             await(queues.confirm(session));
+            checkForLoss(stored.map(Position::next).orElse(0L));
+        }
+        if (stored.isPresent()) {
             Position position = stored.get();
-            List<SinkMessage> last = read(position.next() - 1, 1);
+            List<SinkMessage> last = backlog.read(position.next() - 1, 1);
             if (!last.isEmpty() && last.getFirst().position().equals(position)) {
-                next = Math.max(next, position.next());
+                removeBelow(position.next());
             }
         }
         // A write that failed is not mended by connecting: then the next one tells.
-        if (sink.status().condition(session.index()).isEmpty() || read(0, 1).isEmpty()) {
+        if (sink.status().condition(session.index()).isEmpty() || backlog.read(0, 1).isEmpty()) {
             works();
         }
+    }
+
+    /** A target whose position has moved backwards has lost what it had committed. */
+    private void checkForLoss(long position) throws QueueLost, InterruptedException {
+        long written = await(queues.recordWritten(session, position));
+        if (written > position) {
+            sink.status().lost.add(written - position);
+            LOG.error(
+                    "sink {}: the target has lost up to {} messages that it had committed: its position for {} went back from {} to {}. Was it restored from a backup? They are no longer queued; the sink continues after the gap",
+                    sink.name(),
+                    written - position,
+                    session.clientId(),
+                    written,
+                    position);
+        }
+    }
+
+    private void removeBelow(long endSeq) throws QueueLost, InterruptedException {
+        List<Queued> written;
+        do {
+            written =
+                    backlog.read(0, batch.messagesMax()).stream()
+                            .map(SinkMessage::queued)
+                            .filter(each -> each.seq() < endSeq)
+                            .toList();
+            await(queues.passedOn(session, written));
+        } while (!written.isEmpty());
     }
 
     /**
      * The oldest messages, once the batch is full or old enough; none after a while without any.
      */
     private List<SinkMessage> nextBatch() throws QueueLost, InterruptedException {
-        long waiting =
-                await(
-                        queues.awaitMessages(session)
-                                .completeOnTimeout(0L, IDLE_MILLIS, TimeUnit.MILLISECONDS));
+        long waiting = awaitMessages();
         if (waiting == 0) {
             return List.of();
         }
         if (waiting < batch.messagesMax() && sink.config().target().takesBatches()) {
             var _ = stopped.await(batch.ageMillisMax(), TimeUnit.MILLISECONDS);
         }
-        return read(0, batch.messagesMax());
+        return backlog.read(0, batch.messagesMax());
     }
 
-    private List<SinkMessage> read(long fromSeq, int max) throws QueueLost, InterruptedException {
-        long now = sink.clock().millis();
-        return await(queues.read(session, fromSeq, max, batch.bytesMax())).stream()
-                .map(queued -> new SinkMessage(session.queueId(), queued, now))
-                .toList();
+    private long awaitMessages() throws QueueLost, InterruptedException {
+        return await(
+                queues.awaitMessages(session)
+                        .completeOnTimeout(0L, IDLE_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     private void passOn(SinkTarget target, List<SinkMessage> messages)
             throws IOException, QueueLost, InterruptedException {
-        int step = sink.config().target().takesBatches() ? messages.size() : 1;
-        boolean goesOn = true;
-        for (int at = 0; at < messages.size() && goesOn && !isStopped(); at += step) {
-            List<SinkMessage> some = messages.subList(at, at + step);
-            write(target, some.stream().filter(each -> each.queued().seq() >= next).toList());
-            goesOn =
-                    await(
-                            queues.passedOn(
-                                    session, some.stream().map(SinkMessage::queued).toList()));
+        Optional<BatchWriter.Stall> stall = writer.write(target, messages);
+        if (stall.isPresent()) {
+            long delayMillis = Math.min(backOff.next(), stall.get().delayMillisMax());
+            failed(stall.get().reason(), delayMillis);
+            var _ = stopped.await(delayMillis, TimeUnit.MILLISECONDS);
+        } else if (messages.isEmpty() && !isWorking() && backlog.read(0, 1).isEmpty()) {
+            works(); // the refused messages were purged
         }
     }
 
-    /** Where the target refuses one of several, they are split until that one stands alone. */
-    private void write(SinkTarget target, List<SinkMessage> messages)
-            throws IOException, QueueLost, InterruptedException {
-        Deque<List<SinkMessage>> parts = new ArrayDeque<>(List.of(messages));
-        while (!parts.isEmpty()) {
-            List<SinkMessage> part = parts.pop();
-            if (part.isEmpty()) {
-                continue;
-            }
-            try {
-                target.write(part);
-                sink.status().passed.add(part.size());
-            } catch (RecordRefused e) {
-                if (part.size() > 1) {
-                    split(part, e.culprit()).reversed().forEach(parts::push);
-                    continue;
-                }
-                deadLetters.add(
-                        session,
-                        List.of(new DeadLetters.Rejected(part.getFirst(), e.getMessage())));
-            }
-            next = part.getLast().queued().seq() + 1;
-            works();
-        }
-    }
-
-    private static List<List<SinkMessage>> split(
-            List<SinkMessage> messages, @Nullable SinkMessage suspect) {
-        int at = suspect == null ? messages.size() / 2 : messages.indexOf(suspect);
-        int behind = suspect == null ? at : at + 1;
-        return List.of(
-                messages.subList(0, at),
-                messages.subList(at, behind),
-                messages.subList(behind, messages.size()));
+    private boolean isWorking() {
+        return sink.status()
+                .condition(session.index())
+                .filter(SinkStatus.Condition::works)
+                .isPresent();
     }
 
     private void works() {
         backOff.reset();
-        if (sink.status()
-                .condition(session.index())
-                .filter(SinkStatus.Condition::works)
-                .isEmpty()) {
+        if (!isWorking()) {
             LOG.info(
                     "sink {}: {} is passed on to {}",
                     sink.name(),
@@ -242,5 +252,50 @@ final class SinkPump implements Runnable {
                         delayMillis);
         sink.status().retries.increment();
         sink.status().set(session.index(), problem, sink.clock().millis());
+    }
+
+    /** The queue on its shard. Progress in it shows that the sink works. */
+    private final class ShardBacklog implements Backlog {
+        @Override
+        public List<SinkMessage> read(long fromSeq, int max)
+                throws QueueLost, InterruptedException {
+            long now = sink.clock().millis();
+            return await(queues.read(session, fromSeq, max, batch.bytesMax())).stream()
+                    .map(queued -> new SinkMessage(session.queueId(), queued, now))
+                    .toList();
+        }
+
+        @Override
+        public long size() throws QueueLost, InterruptedException {
+            return awaitMessages();
+        }
+
+        @Override
+        public boolean delivered(List<SinkMessage> oldest) throws QueueLost, InterruptedException {
+            sink.status().passed.add(oldest.size());
+            mayReconnect = true;
+            if (transactional) { // not awaited: the shard runs it before the removal
+                var _ = queues.recordWritten(session, oldest.getLast().queued().seq() + 1);
+            }
+            return remove(oldest);
+        }
+
+        @Override
+        public boolean reject(SinkMessage oldest, String reason)
+                throws IOException, QueueLost, InterruptedException {
+            deadLetters.add(session, List.of(new DeadLetters.Rejected(oldest, reason)));
+            return remove(List.of(oldest));
+        }
+
+        private boolean remove(List<SinkMessage> oldest) throws QueueLost, InterruptedException {
+            works();
+            return await(
+                    queues.passedOn(session, oldest.stream().map(SinkMessage::queued).toList()));
+        }
+
+        @Override
+        public boolean isStopped() {
+            return SinkPump.this.isStopped();
+        }
     }
 }

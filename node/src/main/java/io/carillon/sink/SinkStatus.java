@@ -16,6 +16,7 @@ import java.util.function.ToLongFunction;
 public final class SinkStatus {
     final LongAdder passed = new LongAdder();
     final LongAdder retries = new LongAdder();
+    final LongAdder lost = new LongAdder();
     final LongAdder deadLetters = new LongAdder();
     final LongAdder dropped = new LongAdder();
     private final LongAdder refused = new LongAdder();
@@ -44,6 +45,11 @@ public final class SinkStatus {
 
     public long passed() {
         return passed.sum();
+    }
+
+    /** Messages that the target had committed and no longer has, at most. */
+    public long lost() {
+        return lost.sum();
     }
 
     public long retries() {

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the keys of sinks: each mistake is named with its line, and no secret is shown. */
 final class SinkConfigTest {
@@ -37,6 +38,15 @@ final class SinkConfigTest {
             postgres: {url: 'postgresql://u:hunter2@h/d'} ~ the URL holds a password
             postgres: {url: 'postgresql://h/d?password=hunter2'} ~ the URL holds a password
             postgres:|  url: postgresql://h/d|  columns:|    a: ${topic}|    b: ${payload..x} ~ line 8: sinks.s.postgres.columns.b:
+            http: {url: 'http://${topic}/hunter2'} ~ needs one fixed host
+            http: {url: 'http://h${topic}'} ~ needs one fixed host
+            http: {url: 'http://hunter2@h'} ~ no user before it
+            http: {url: 'http://h/hunter2/${topic'} ~ the URL has a ${ without its }
+            http: {url: 'http://h/a b?key=hunter2'} ~ is not a URL
+            http: {url: 'http://h/${topic}', array: true} ~ a request has many
+            postgres: {url: 'postgresql://u:hunter2/x@h/d'} ~ is not a URL
+            postgres: {url: 'postgresql://h/d', keyColumns: id} ~ may only name columns that the sink fills
+            postgres: {url: 'postgresql://h/d', timeZone: Berlin} ~ is not an IANA time zone
             kafka: {servers: 'k:1', topic: a/b} ~ is no name of a Kafka topic
             kafka: {servers: 'k:1', sasl: plain} ~ needs sinks.s.user
             kafka: {servers: 'k:1'}|password: hunter2 ~ sinks.s.kafka.sasl has to say how it logs in
@@ -73,6 +83,19 @@ final class SinkConfigTest {
                 shown);
         assertEquals(columns(config.config()), columns(Configs.read(shown)));
         assertEquals(List.of("a", "b"), List.copyOf(columns(config.config()).keySet()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "http: {url: 'http://my_app_1:80/hunter2/${topic}?key=hunter2'}",
+                "postgres: {url: 'postgresql://u@my_app_1:80/d?token=hunter2'}",
+                "kafka: {servers: 'my_app_1:80', tokenUrl: 'https://h/t?key=hunter2'}"
+            })
+    void composeHostNamesAreAcceptedAndUrlSecretsMasked(String target) throws ConfigException {
+        EffectiveConfig config = Configs.effective(HEAD + "    " + target, Map.of());
+        String shown = config.toYaml() + config.config().sinks().get("s").target().address();
+        assertTrue(shown.contains("my_app_1:80") && !shown.contains("hunter2"), shown);
     }
 
     private static Map<String, Template> columns(CarillonConfig config) {

@@ -124,6 +124,15 @@ final class HttpSinkTest {
     }
 
     @Test
+    void aMessageThatAlwaysCausesAServerErrorIsRejected() throws Exception {
+        service.reply(post -> post.body().equals("bad") ? Reply.of(500) : Reply.OK);
+        start();
+        node.publishBatch("s", "a/1", Stream.of(1, "bad", 2, 3));
+        node.awaitCtl("passing +0 +3 +1", "sink", "list");
+        assertEquals(List.of("1", "2", "3"), service.bodies(3));
+    }
+
+    @Test
     void retryAfterIsObeyed() throws Exception {
         service.reply(_ -> service.asked().isEmpty() ? new Reply(429, "slowly", "2") : Reply.OK);
         start();

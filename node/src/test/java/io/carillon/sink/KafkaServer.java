@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -84,7 +85,7 @@ final class KafkaServer implements AutoCloseable {
     private final String keys;
     private final Server server;
 
-    KafkaServer(Path folder) throws Exception {
+    KafkaServer(Path folder, String... settings) throws Exception {
         assertTrue(
                 Files.isDirectory(JARS), "Kafka's broker is not there: mvn -f node/src/test/kafka");
         signingKey = new ECKeyGenerator(Curve.P_256).keyID("1").generate();
@@ -104,13 +105,14 @@ final class KafkaServer implements AutoCloseable {
         Files.writeString(
                 folder.resolve("kafka.properties"),
                 SETTINGS.formatted(
-                        Loopback.freePort(),
-                        directPort,
-                        linkedPort,
-                        link.endpoint().port(),
-                        securePort,
-                        "org.apache.kafka.common.security",
-                        keys));
+                                Loopback.freePort(),
+                                directPort,
+                                linkedPort,
+                                link.endpoint().port(),
+                                securePort,
+                                "org.apache.kafka.common.security",
+                                keys)
+                        + String.join("\n", settings));
         Path log = folder.resolve("kafka.log");
         Server.run(
                 java(
@@ -152,7 +154,15 @@ final class KafkaServer implements AutoCloseable {
         server.awaitReady(() -> new Socket(InetAddress.getLoopbackAddress(), directPort).close());
     }
 
-    private Admin admin() {
+    void create(String topic, Map<String, String> settings) throws Exception {
+        try (Admin admin = admin()) {
+            admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(settings)))
+                    .all()
+                    .get();
+        }
+    }
+
+    Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + directPort));
     }
 

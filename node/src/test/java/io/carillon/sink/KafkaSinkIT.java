@@ -4,12 +4,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +44,16 @@ final class KafkaSinkIT {
 
     @BeforeAll
     static void startServer() throws Exception {
-        kafka = new KafkaServer(kafkaFolder);
+        kafka =
+                new KafkaServer(
+                        kafkaFolder,
+                        "auto.create.topics.enable=false",
+                        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "allow.everyone.if.no.acl.found=true");
+        for (String topic :
+                List.of("plant.hall__1_", "odd", "plain", "scram-sha-512", "oauthbearer")) {
+            kafka.create(topic, Map.of());
+        }
     }
 
     private void start(String yaml, String... more) throws Exception {
@@ -92,6 +116,79 @@ final class KafkaSinkIT {
         assertEquals(
                 List.of("1", "2", "3"),
                 kafka.read("odd", 3).stream().map(each -> text(each.value())).toList());
+    }
+
+    private static List<String> values(String topic, int count) {
+        return kafka.read(topic, count).stream().map(each -> text(each.value())).toList();
+    }
+
+    @Test
+    void aMissingTopicCostsOneTimeoutAndIsUsedOnceItExists() throws Exception {
+        kafka.create("present", Map.of());
+        start("", "topics=m/+", "kafka.topic=${topic[1]}", "timeout=3s");
+        // A timeout for each of them would outlast the test.
+        node.publishBatch("stream", "m/absent", IntStream.range(0, 70).boxed());
+        node.awaitCtl("failing +70 .*topic absent does not exist", "sink", "list");
+        node.publish("m/present", "good");
+        assertEquals(List.of("good"), values("present", 1));
+        assertEquals(70, node.deadLetters(70).size());
+
+        kafka.create("absent", Map.of());
+        node.publish("m/absent", "late");
+        assertEquals(List.of("late"), values("absent", 1));
+    }
+
+    @Test
+    void recordsThatAreTooOldDoNotBlockTheSink() throws Exception {
+        kafka.create("fresh", Map.of("message.timestamp.before.max.ms", "1"));
+        kafka.create("any", Map.of());
+        start("", "topics=m/+", "kafka.topic=${topic[1]}");
+        node.publishBatch("stream", "m/fresh", Stream.of(1, 2));
+        node.publish("m/any", "good");
+        assertEquals(List.of("good"), values("any", 1));
+        assertTrue(
+                SinkNode.property(node.deadLetters(2).getLast(), "reason")
+                        .contains("out of range"));
+    }
+
+    @Test
+    void aMissingPermissionRejectsNothing() throws Exception {
+        AclBinding readOnly =
+                new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, "guarded", PatternType.LITERAL),
+                        new AccessControlEntry(
+                                "User:*", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        try (Admin admin = kafka.admin()) {
+            admin.createAcls(List.of(readOnly)).all().get();
+            kafka.create("guarded", Map.of());
+            start("", "topics=m/+", "kafka.topic=${topic[1]}");
+            node.publishBatch("stream", "m/guarded", Stream.of(1, 2, 3));
+            node.awaitCtl("failing +3 .*authoriz", "sink", "list");
+            admin.deleteAcls(List.of(readOnly.toFilter())).all().get();
+        }
+        assertEquals(List.of("1", "2", "3"), values("guarded", 3));
+    }
+
+    @Test
+    void clearingARetainedMessageWritesATombstone() throws Exception {
+        kafka.create("state", Map.of());
+        start("", "topics=a", "kafka.topic=state");
+        node.publish("a", "");
+        node.publish(Message.of(Topic.of("a"), new byte[0]), QoS.AT_LEAST_ONCE, true);
+        List<ConsumerRecord<byte[], byte[]>> records = kafka.read("state", 2);
+        assertEquals("", text(records.getFirst().value()));
+        assertNull(records.getLast().value());
+    }
+
+    @Test
+    void aLostPositionIsReportedWithItsGap() throws Exception {
+        kafka.create("wiped", Map.of());
+        start("", "topics=a", "kafka.topic=wiped");
+        node.publishBatch("stream", "a", Stream.of(1, 2));
+        node.awaitCtl("passing +0 +2", "sink", "list");
+        node.close();
+        start("", "topics=a", "kafka.topic=wiped", "kafka.positionsTopic=empty");
+        node.awaitCtl("lost up to 2 messages", "sink", "list");
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import io.carillon.e2e.broker.Pki;
 import io.carillon.testing.InstalledProgram;
 import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -103,11 +104,42 @@ final class PostgresServer implements AutoCloseable {
                     all.map(each -> each.resolve("bin").resolve(name))
                             .filter(Files::isExecutable)
                             .findFirst()
-                            .orElseGet(() -> InstalledProgram.find(name, "postgresql"))
+                            .orElseGet(
+                                    () ->
+                                            InstalledProgram.find(
+                                                    name,
+                                                    name.equals("pgbouncer") ? name : "postgresql"))
                             .toString());
         }
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    /** PgBouncer in transaction mode, with one server connection that all clients share. */
+    Server bouncer(int listenPort) throws IOException {
+        Files.writeString(
+                folder.resolve("bouncer.ini"),
+                """
+                [databases]
+                iot = host=127.0.0.1 port=%d user=carillon password='%s' pool_size=1
+                [pgbouncer]
+                listen_addr = 127.0.0.1
+                listen_port = %d
+                unix_socket_dir =
+                auth_type = any
+                pool_mode = transaction
+                """
+                        .formatted(port, PASSWORD.replace("'", "''"), listenPort));
+        Server bouncer =
+                new Server(program("pgbouncer", "bouncer.ini"), folder.resolve("bouncer.log"));
+        bouncer.awaitReady(() -> new Socket("127.0.0.1", listenPort).close());
+        return bouncer;
+    }
+
+    /** Restarts it as a hot standby. */
+    void demote() throws IOException {
+        Files.createFile(folder.resolve("data/standby.signal"));
+        crash();
     }
 
     int port() {
@@ -122,7 +154,7 @@ final class PostgresServer implements AutoCloseable {
         return "postgresql://carillon@127.0.0.1:" + port + "/iot";
     }
 
-    private Connection connect(String database) throws SQLException {
+    Connection connect(String database) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?sslmode=disable",
                 "carillon",

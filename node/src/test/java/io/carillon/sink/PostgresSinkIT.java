@@ -2,6 +2,7 @@ package io.carillon.sink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -196,6 +198,116 @@ final class PostgresSinkIT {
         node.ctl().expect("goes on", "sink", "resume", "history");
 
         postgres.awaitRows("SELECT count(*) FROM forked", "2");
+    }
+
+    @Test
+    void routineOperationsRejectNothing() throws Exception {
+        String partition = "CREATE TABLE part PARTITION OF ops.t DEFAULT";
+        postgres.sql(
+                "CREATE USER ops PASSWORD 'o'; CREATE SCHEMA AUTHORIZATION ops; CREATE TABLE ops.t (v int) PARTITION BY RANGE (v); GRANT INSERT ON ops.t TO ops;"
+                        + partition);
+        start(
+                "",
+                "topics=a",
+                "user=ops",
+                "password=o",
+                "postgres.table=ops.t",
+                "postgres.columns=v=${payload}");
+        waitsOut("DROP TABLE part", "no partition", partition);
+        waitsOut(
+                "REVOKE INSERT ON ops.t FROM ops",
+                "permission denied",
+                "GRANT INSERT ON ops.t TO ops");
+        waitsOut(
+                "ALTER TABLE ops.t ADD w int NOT NULL",
+                "needs a value for w",
+                "ALTER TABLE ops.t ALTER w SET DEFAULT 0");
+        waitsOut(
+                "ALTER TABLE ops.t ADD CONSTRAINT c CHECK (v < 0)",
+                "check constraint",
+                "ALTER TABLE ops.t DROP CONSTRAINT c");
+    }
+
+    private void waitsOut(String change, String problem, String repair) throws Exception {
+        postgres.sql("TRUNCATE ops.t;" + change);
+        node.publishBatch("history", "a", IntStream.range(0, 12).boxed());
+        node.awaitCtl("failing +12 .*" + problem, "sink", "list");
+        postgres.sql(repair);
+        postgres.awaitRows("SELECT count(*), count(DISTINCT v) FROM ops.t", "12|12");
+    }
+
+    @Test
+    void noSingleRowBlocksTheSink() throws Exception {
+        postgres.sql(
+                """
+                CREATE TABLE picky (v jsonb UNIQUE DEFERRABLE INITIALLY DEFERRED);
+                CREATE FUNCTION known() RETURNS trigger LANGUAGE plpgsql AS $$
+                BEGIN SELECT NEW.v INTO STRICT NEW.v WHERE NEW.v <> '77'; RETURN NEW; END $$;
+                CREATE TRIGGER known BEFORE INSERT ON picky FOR EACH ROW EXECUTE FUNCTION known()
+                """);
+        start("", "topics=a", "postgres.table=picky", "postgres.columns=v=${payload}");
+        node.publishBatch("history", "a", Stream.of(1, "[".repeat(60_000), 2, 77, 2, 3));
+        postgres.awaitRows("TABLE picky", "1", "2", "3");
+        assertEquals(3, node.deadLetters(3).size());
+    }
+
+    @Test
+    void aBatchThatExceedsTheStatementTimeoutShrinks() throws Exception {
+        postgres.sql(
+                """
+                CREATE TABLE slow (v int);
+                CREATE USER hasty SUPERUSER PASSWORD 'h'; ALTER USER hasty SET statement_timeout = '1s';
+                CREATE FUNCTION work() RETURNS trigger LANGUAGE plpgsql AS $$
+                BEGIN PERFORM pg_sleep(600) FROM added HAVING count(*) > 10; RETURN NULL; END $$;
+                CREATE TRIGGER work AFTER INSERT ON slow REFERENCING NEW TABLE AS added EXECUTE FUNCTION work()
+                """);
+        start(
+                "",
+                "topics=a",
+                "user=hasty",
+                "password=h",
+                "timeout=10m",
+                "postgres.table=slow",
+                "postgres.columns=v=${payload}");
+        node.publishBatch("history", "a", IntStream.range(0, 20).boxed());
+        postgres.awaitRows("SELECT count(*), count(DISTINCT v) FROM slow", "20|20");
+    }
+
+    @Test
+    void aRestoredDatabaseIsReportedWithItsGapAlsoAfterARestart() throws Exception {
+        postgres.sql("CREATE SCHEMA restored");
+        String[] settings = {"topics=a", "postgres.table=restored.t", "postgres.keyColumns=topic"};
+        String restore =
+                "DELETE FROM restored.carillon_positions; INSERT INTO restored.carillon_positions TABLE backup";
+        start("", settings);
+        node.publish("a", "1");
+        node.awaitCtl("passing +0 +1", "sink", "list");
+        postgres.sql("CREATE TABLE backup AS TABLE restored.carillon_positions");
+        node.publishBatch("history", "a", Stream.of(2, 3, 4));
+        node.awaitCtl("passing +0 +4", "sink", "list");
+        postgres.sql(restore);
+        node.publish("a", "5");
+        node.awaitCtl("passing +0 +5 .*lost up to 3 messages", "sink", "list");
+
+        node.close();
+        postgres.sql(restore);
+        start("", settings);
+        node.publish("a", "6");
+        node.awaitCtl("passing +0 +1 .*lost up to 4 messages", "sink", "list");
+        postgres.awaitRows(
+                "SELECT next, encode(payload, 'escape') FROM restored.carillon_positions, restored.t",
+                "6|6");
+    }
+
+    @Test
+    void aClosedIdleConnectionIsNoFailure() throws Exception {
+        start("", "topics=a", "postgres.table=idle");
+        node.awaitCtl("passing", "sink", "list");
+        postgres.sql(
+                "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'carillon history'");
+        node.publish("a", "1");
+        postgres.awaitRows("SELECT count(*) FROM idle", "1");
+        assertTrue(node.metrics().matches("(?s).*carillon_sink_retries_total\\S* 0.*"));
     }
 
     /** The node goes on, paused, from a backup with those messages; the target got at least one. */

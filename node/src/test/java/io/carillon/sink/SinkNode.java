@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A node with sinks in this process, and a client of it that publishes and gets dead letters. */
 final class SinkNode implements AutoCloseable {
@@ -112,6 +113,15 @@ final class SinkNode implements AutoCloseable {
                         .openStream()) {
             return new String(page.readAllBytes(), UTF_8);
         }
+    }
+
+    /** Queues the messages while the sink is paused, so that it finds them as one batch. */
+    void publishBatch(String sink, String topic, Stream<?> payloads) throws IOException {
+        ctl().expect("paused", "sink", "pause", sink);
+        for (Object payload : payloads.toList()) {
+            publish(topic, payload.toString());
+        }
+        ctl().expect("goes on", "sink", "resume", sink);
     }
 
     /** At QoS 1; it has to be acknowledged. */

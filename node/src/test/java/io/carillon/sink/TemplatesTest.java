@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each field has its value, and none becomes syntax. */
 final class TemplatesTest {
     private static final String PAYLOAD =
-            "{\"t\": 1e2, \"s\": \"a\\\"b\", \"list\": [1, {\"x\": null}]}";
+            "{\"t\": 1e2, \"PM2.5\": {\"}\": 17}, \"s\": \"a\\\"b\", \"list\": [1, {\"x\": null}]}";
 
     private static SinkMessage message(byte[] payload) {
         MessageProperties properties =
@@ -48,6 +48,9 @@ final class TemplatesTest {
             ${topic[1]}.${topic[9]}.${qos}.${retain} ~ b\\..1.true
             ${topic[9]} ~ -
             ${user} ~ -
+            ${payload["PM2.5"]['}']} ${payload['list'][0]} ~ 17 1
+            ${payload.t|epochSeconds} ~ 1970-01-01T00:01:40Z
+            [${payload.t | epochMillis}, ${payload.none|epochMillis}] ~ ["1970-01-01T00:00:00.100Z", null]
             ${client} at ${time} ~ c:1" at 1970-01-01T00:00:01.000Z
             ${payload.t} ${payload.s} ${payload.list[1]} ~ 1e2 a"b {"x":null}
             ${payload.list[1].x} ~ -

@@ -26,7 +26,7 @@ import java.util.function.Function;
 /** A web service that keeps what it is posted, and answers as the test says. */
 final class WebService implements AutoCloseable {
     /** A request. */
-    record Post(Headers headers, byte[] bytes, long nanos) {
+    record Post(Headers headers, byte[] bytes, long nanos, String target) {
         String body() {
             return new String(bytes, UTF_8);
         }
@@ -82,7 +82,8 @@ final class WebService implements AutoCloseable {
                     new Post(
                             exchange.getRequestHeaders(),
                             exchange.getRequestBody().readAllBytes(),
-                            System.nanoTime());
+                            System.nanoTime(),
+                            exchange.getRequestURI().toString());
             Reply reply = replies.apply(post);
             asked.add(post);
             if (reply.status() / 100 == 2) {

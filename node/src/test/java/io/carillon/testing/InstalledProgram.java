@@ -14,7 +14,8 @@ public final class InstalledProgram {
 
     /** The path of {@code command}; fails with the name of the Debian package that brings it. */
     public static Path find(String command, String debianPackage) {
-        String path = System.getenv().getOrDefault("PATH", "");
+        // Debian installs servers outside the PATH of ordinary users.
+        String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
         return Arrays.stream(path.split(File.pathSeparator))
                 .map(folder -> Path.of(folder, command))
                 .filter(Files::isExecutable)

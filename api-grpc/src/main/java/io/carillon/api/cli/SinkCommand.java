@@ -108,6 +108,7 @@ final class SinkCommand {
                 .add("passed on", sink.getPassed())
                 .add("retries", sink.getRetries())
                 .add("dead letters", sink.getDeadLetters())
+                .add("lost by the target", sink.getLost())
                 .add("dropped when full", sink.getDropped())
                 .add("refused when full", sink.getRefused());
     }

@@ -114,6 +114,7 @@ final class SinkApi extends SinkServiceImplBase {
                 .toBuilder()
                         .setPassed(one.getPassed() + other.getPassed())
                         .setRetries(one.getRetries() + other.getRetries())
+                        .setLost(one.getLost() + other.getLost())
                         .setDeadLetters(one.getDeadLetters() + other.getDeadLetters())
                         .setDropped(one.getDropped() + other.getDropped())
                         .setRefused(one.getRefused() + other.getRefused())
@@ -151,6 +152,12 @@ final class SinkApi extends SinkServiceImplBase {
                 .map(Sink.Queue::getOldest)
                 .min(Timestamps.comparator())
                 .ifPresent(all::setOldest);
+        if (all.getProblem().isEmpty() && all.getLost() > 0) {
+            all.setProblem(
+                    "the target has lost up to "
+                            + all.getLost()
+                            + " messages that it had committed; was it restored from a backup?");
+        }
         return all.build();
     }
 

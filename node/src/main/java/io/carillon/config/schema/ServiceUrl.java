@@ -30,7 +30,7 @@ public final class ServiceUrl implements ValueType<URI> {
             // The message below says more.
         }
         throw new InvalidValue(
-                quote(text)
+                quote(UrlSecrets.mask(text))
                         + " is not a URL that starts with https://, or with http:// for this host"
                         + " only, such as https://login.example.org/keys");
     }
@@ -38,6 +38,11 @@ public final class ServiceUrl implements ValueType<URI> {
     @Override
     public String format(URI value) {
         return value.toString();
+    }
+
+    @Override
+    public String display(URI value) {
+        return UrlSecrets.mask(format(value));
     }
 
     @Override

@@ -16,6 +16,11 @@ public interface ValueType<T> {
     /** The text that {@link #parse} reads as this value again. */
     String format(T value);
 
+    /** Like {@link #format}, with any secret part masked. */
+    default String display(T value) {
+        return format(value);
+    }
+
     /** What it takes, for people: each word that it knows, and what else there may be. */
     List<String> takes();
 

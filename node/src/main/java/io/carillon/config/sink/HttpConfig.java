@@ -4,8 +4,6 @@ import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Mapping;
 import io.carillon.config.schema.Types;
-import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,7 +16,7 @@ import java.util.regex.Pattern;
  * @param tokenHeader carries a password that has no user
  */
 public record HttpConfig(
-        URI url,
+        UrlTemplate url,
         boolean array,
         Optional<Template> body,
         Map<String, Template> headers,
@@ -29,16 +27,15 @@ public record HttpConfig(
             Pattern.compile(
                     "(?i)connection|content-length|expect|host|upgrade|transfer-encoding|idempotency-key");
     private static final Pattern HEADER_TEXT = Pattern.compile("[ -~]*");
-    private static final String EXAMPLE = "https://example.org/mqtt";
 
     static final KeyGroup KEYS = new KeyGroup();
 
-    private static final Key<URI> URL =
+    private static final Key<UrlTemplate> URL =
             KEYS.optional(
                     "sinks.*.http.url",
-                    new TargetUrl(List.of("https", "http"), EXAMPLE),
-                    EXAMPLE,
-                    "Where messages are posted");
+                    UrlTemplate.TYPE,
+                    UrlTemplate.EXAMPLE,
+                    "Where messages are posted; path and query may have fields");
     private static final Key<Boolean> ARRAY =
             KEYS.of(
                     "sinks.*.http.array",
@@ -65,7 +62,7 @@ public record HttpConfig(
                     "Carries a password that has no user: this one as a bearer token, any other as it is");
 
     static boolean asksForTls(SinkValues sink) {
-        return sink.find(URL).filter(url -> url.getScheme().equals("https")).isPresent();
+        return sink.find(URL).filter(UrlTemplate::isSecure).isPresent();
     }
 
     static Optional<TargetConfig> from(SinkValues sink, SinkLogin login) {
@@ -91,9 +88,10 @@ public record HttpConfig(
                                         sink.get(TOKEN_HEADER)));
     }
 
-    private static void checkUrl(SinkValues sink, URI url, SinkLogin login) {
-        if (url.getHost() == null || url.getUserInfo() != null) {
-            sink.refuse(URL, "needs a host, and no user before it; that is " + sink.path("user"));
+    private static void checkUrl(SinkValues sink, UrlTemplate url, SinkLogin login) {
+        if (sink.get(ARRAY) && url.hasFields()) {
+            sink.refuse(
+                    URL, "has a field of a message, and a request has many; put it into the body");
         }
         if (login.tls().isPresent() && !asksForTls(sink)) {
             sink.refuse(URL, "has to begin with https://, since " + sink.path("tls") + " is set");
@@ -139,9 +137,8 @@ public record HttpConfig(
         return array;
     }
 
-    /** Without the query, where services take their keys. */
     @Override
     public String address() {
-        return url.getScheme() + "://" + url.getRawAuthority() + url.getRawPath();
+        return url.toString();
     }
 }

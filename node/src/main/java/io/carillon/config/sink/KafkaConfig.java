@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /**
  * Topics of Kafka.
  *
+ * @param tombstones whether clearing a retained message gives a record with a null value
  * @param positionsTopic the compacted topic that says how far each queue was passed on
  * @param tokenUrl where {@link Sasl#OAUTHBEARER} gets its tokens
  * @param properties of Kafka's clients, passed through
@@ -27,6 +28,7 @@ public record KafkaConfig(
         Template topic,
         Template key,
         Template value,
+        boolean tombstones,
         Map<String, Template> headers,
         Compression compression,
         Sasl sasl,
@@ -86,6 +88,12 @@ public record KafkaConfig(
                     "Template of its key, which chooses the partition");
     private static final Key<Template> VALUE =
             KEYS.of("sinks.*.kafka.value", Template.BODY, "${payload}", "Template of its value");
+    private static final Key<Boolean> TOMBSTONES =
+            KEYS.of(
+                    "sinks.*.kafka.tombstones",
+                    Types.BOOLEAN,
+                    "true",
+                    "Whether clearing a retained message writes a tombstone (a null value)");
     private static final Key<Map<String, Template>> HEADERS =
             KEYS.optional(
                     "sinks.*.kafka.headers",
@@ -140,6 +148,7 @@ public record KafkaConfig(
                                         sink.get(TOPIC),
                                         sink.get(KEY),
                                         sink.get(VALUE),
+                                        sink.get(TOMBSTONES),
                                         sink.entries(HEADERS),
                                         sink.get(COMPRESSION),
                                         sink.get(SASL),

@@ -6,6 +6,8 @@ import io.carillon.config.schema.Mapping;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Types;
 import java.net.URI;
+import java.time.ZoneId;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,10 +19,23 @@ import java.util.regex.Pattern;
  * @param table its name, with its schema or without
  * @param columns their templates by their names; empty for the table of our own
  * @param columnsOrigin where these are given
+ * @param keyColumns the key of an upsert; empty to insert every message
+ * @param timeZone of local times
+ * @param round whether a value may lose precision to fit its column
  */
 public record PostgresConfig(
-        URI url, String table, Map<String, Template> columns, Origin columnsOrigin)
+        URI url,
+        String table,
+        Map<String, Template> columns,
+        Origin columnsOrigin,
+        List<String> keyColumns,
+        Optional<ZoneId> timeZone,
+        boolean round)
         implements TargetConfig {
+    /** The columns of the default table, each named after its field. */
+    public static final List<String> DEFAULT_COLUMNS =
+            List.of("time", "topic", "payload", "qos", "retain", "client", "user", "properties");
+
     static final KeyGroup KEYS = new KeyGroup();
 
     private static final String EXAMPLE = "postgresql://carillon@localhost:5432/iot";
@@ -48,10 +63,49 @@ public record PostgresConfig(
                             Pattern.compile("\\P{Cntrl}{1,63}"),
                             "the name of a column",
                             Template.BODY),
-                    "time=${time}, celsius=${payload.temperature}",
+                    "time=${time}, device=${client}, celsius=${payload.temperature}",
                     "Templates by the columns of a table of yours");
 
+    private static final Key<List<String>> KEY_COLUMNS =
+            KEYS.optional(
+                    "sinks.*.postgres.keyColumns",
+                    Types.list(
+                            Types.text(
+                                    Pattern.compile("\\P{Cntrl}{1,63}"), "the name of a column")),
+                    "device",
+                    "Upsert: a message replaces the row with the same values in these columns");
+
+    private static final Key<String> TIME_ZONE =
+            KEYS.optional(
+                    "sinks.*.postgres.timeZone",
+                    Types.text(Pattern.compile("\\S+"), "a time zone such as Europe/Berlin"),
+                    "Europe/Berlin",
+                    "Time zone of times without an offset, in messages and in timestamp columns");
+
+    private static final Key<Boolean> ROUND =
+            KEYS.of(
+                    "sinks.*.postgres.round",
+                    Types.BOOLEAN,
+                    "false",
+                    "Whether a number or time with more precision than its column is rounded instead of rejected");
+
     static Optional<TargetConfig> from(SinkValues sink) {
+        List<String> key = sink.find(KEY_COLUMNS).orElse(List.of());
+        Collection<String> columns =
+                sink.entries(COLUMNS).isEmpty() ? DEFAULT_COLUMNS : sink.entries(COLUMNS).keySet();
+        if (!columns.containsAll(key)) {
+            sink.refuse(
+                    KEY_COLUMNS,
+                    "may only name columns that the sink fills: " + String.join(", ", columns));
+        }
+        // Names only: PostgreSQL reads the sign of an offset the other way round.
+        Optional<ZoneId> zone =
+                sink.find(TIME_ZONE)
+                        .filter(name -> ZoneId.getAvailableZoneIds().contains(name))
+                        .map(ZoneId::of);
+        if (zone.isEmpty() && sink.find(TIME_ZONE).isPresent()) {
+            sink.refuse(TIME_ZONE, "is not an IANA time zone such as Europe/Berlin or UTC");
+        }
         return sink.require(URL)
                 .map(
                         url ->
@@ -59,7 +113,10 @@ public record PostgresConfig(
                                         url,
                                         sink.get(TABLE),
                                         sink.entries(COLUMNS),
-                                        sink.origin(COLUMNS)));
+                                        sink.origin(COLUMNS),
+                                        key,
+                                        zone,
+                                        sink.get(ROUND)));
     }
 
     @Override

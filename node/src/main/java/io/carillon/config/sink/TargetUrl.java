@@ -1,7 +1,7 @@
 package io.carillon.config.sink;
 
 import io.carillon.config.schema.InvalidValue;
-import io.carillon.config.schema.Types;
+import io.carillon.config.schema.UrlSecrets;
 import io.carillon.config.schema.ValueType;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 record TargetUrl(List<String> schemes, String example) implements ValueType<URI> {
     private static final Pattern SECRET =
             Pattern.compile("(?i)://[^/]*:[^/]*@|[?&](ssl)?password=");
+    private static final String HOST = "([\\w.-]+|\\[[^]]+])(:\\d{1,5})?";
+    private static final Pattern AUTHORITY =
+            Pattern.compile("([^:]*@)?" + HOST + "(," + HOST + ")*");
 
     @Override
     public URI parse(String text) throws InvalidValue {
@@ -28,18 +31,25 @@ record TargetUrl(List<String> schemes, String example) implements ValueType<URI>
             if (url.getScheme() != null
                     && schemes.contains(url.getScheme())
                     && url.getRawAuthority() != null
+                    && AUTHORITY.matcher(url.getRawAuthority()).matches()
                     && url.getFragment() == null) {
                 return url;
             }
         } catch (URISyntaxException e) {
             // The message below says more.
         }
-        throw new InvalidValue(Types.quote(text) + " is not a URL such as " + example);
+        // Not quoted: there is no telling where a malformed URL has its secrets.
+        throw new InvalidValue("the value is not a URL such as " + example);
     }
 
     @Override
     public String format(URI value) {
         return value.toString();
+    }
+
+    @Override
+    public String display(URI value) {
+        return UrlSecrets.mask(format(value));
     }
 
     @Override

@@ -22,13 +22,14 @@ public record Template(String source, List<String> texts, List<Field> fields) {
     /** A template of the code's own. */
     public static Template of(String source) {
         try {
-            return parse(source);
+            return parse(source, source);
         } catch (InvalidValue e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    private static Template parse(String source) throws InvalidValue {
+    /** Parses a template that error messages call {@code shown}. */
+    static Template parse(String source, String shown) throws InvalidValue {
         List<String> texts = new ArrayList<>();
         List<Field> fields = new ArrayList<>();
         StringBuilder text = new StringBuilder();
@@ -38,11 +39,10 @@ public record Template(String source, List<String> texts, List<Field> fields) {
                 text.append("${");
                 at += 3;
             } else if (source.startsWith("${", at)) {
-                int end = source.indexOf('}', at);
+                int end = Field.end(source, at + 2);
                 if (end < 0) {
                     throw new InvalidValue(
-                            Types.quote(source)
-                                    + " has a ${ without its }; $${ stands for the two characters");
+                            shown + " has a ${ without its }; $${ stands for the two characters");
                 }
                 fields.add(Field.parse(source.substring(at + 2, end)));
                 texts.add(text.toString());
@@ -61,6 +61,12 @@ public record Template(String source, List<String> texts, List<Field> fields) {
         return fields.size() == 1 && texts.get(0).isEmpty() && texts.get(1).isEmpty()
                 ? fields.getFirst()
                 : null;
+    }
+
+    /** Whether it is the unchanged payload and nothing else. */
+    public boolean isPayload() {
+        Field only = onlyField();
+        return only != null && only.kind() == Field.Kind.PAYLOAD && only.epoch() == null;
     }
 
     public boolean isJson() {
@@ -100,7 +106,7 @@ public record Template(String source, List<String> texts, List<Field> fields) {
     private record Type(boolean checksJson) implements ValueType<Template> {
         @Override
         public Template parse(String text) throws InvalidValue {
-            Template template = Template.parse(text);
+            Template template = Template.parse(text, Types.quote(text));
             if (checksJson && template.isJson()) {
                 template.requireJson();
             }

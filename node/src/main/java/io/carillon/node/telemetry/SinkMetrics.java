@@ -23,6 +23,11 @@ public final class SinkMetrics {
                         SinkStatus::retries)
                 .with(
                         COUNTER,
+                        "sink.lost",
+                        "Messages that the target lost after committing them, as by a restore from backup",
+                        SinkStatus::lost)
+                .with(
+                        COUNTER,
                         "sink.dead.letters",
                         "Messages that the target refuses for good",
                         SinkStatus::deadLetters)

@@ -19,9 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @param queueId like no other queue's anywhere: targets keep their positions under it
  * @param holdsBack true if publishers are refused at a full queue, false if the sink misses
  *     messages
+ * @param written the position that the target last committed; 0 if unknown
  */
 public record SinkSession(
-        String sink, int index, int parallel, String queueId, boolean holdsBack, boolean paused) {
+        String sink,
+        int index,
+        int parallel,
+        String queueId,
+        boolean holdsBack,
+        boolean paused,
+        long written) {
     /** Of client ids. */
     public static final String PREFIX = "$sink/";
 
@@ -30,6 +37,18 @@ public record SinkSession(
             Pattern.compile("\\$sink/(\\p{XDigit}{16})/([1-9]\\d{0,2})");
     private static final String HOLDS_BACK = "holds-back";
     private static final String PAUSED = "paused";
+    private static final String WRITTEN = "written-";
+
+    /** A queue of which nothing is written yet. */
+    public SinkSession(
+            String sink,
+            int index,
+            int parallel,
+            String queueId,
+            boolean holdsBack,
+            boolean paused) {
+        this(sink, index, parallel, queueId, holdsBack, paused, 0);
+    }
 
     public static String clientId(String sink, int index) {
         return PREFIX + sink + "/" + index;
@@ -48,7 +67,12 @@ public record SinkSession(
                 Integer.parseInt(user.group(2)),
                 user.group(1),
                 principal.groups().contains(HOLDS_BACK),
-                principal.groups().contains(PAUSED));
+                principal.groups().contains(PAUSED),
+                principal.groups().stream()
+                        .filter(group -> group.matches(WRITTEN + "\\d{1,18}"))
+                        .mapToLong(group -> Long.parseLong(group.substring(WRITTEN.length())))
+                        .max()
+                        .orElse(0));
     }
 
     public String clientId() {
@@ -62,6 +86,9 @@ public record SinkSession(
         }
         if (paused) {
             groups.add(PAUSED);
+        }
+        if (written > 0) {
+            groups.add(WRITTEN + written);
         }
         return new Principal(PREFIX + queueId + "/" + parallel, groups);
     }
@@ -82,6 +109,10 @@ public record SinkSession(
     }
 
     public SinkSession with(boolean nowHoldsBack, boolean nowPaused) {
-        return new SinkSession(sink, index, parallel, queueId, nowHoldsBack, nowPaused);
+        return new SinkSession(sink, index, parallel, queueId, nowHoldsBack, nowPaused, written);
+    }
+
+    public SinkSession withWritten(long position) {
+        return new SinkSession(sink, index, parallel, queueId, holdsBack, paused, position);
     }
 }

@@ -1,23 +1,72 @@
 package io.carillon.sink.api;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A message that a target will never take. */
+/** A write that failed without effect, possibly because of one of its messages. */
 public final class RecordRefused extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final transient @Nullable SinkMessage culprit;
-
-    /**
-     * @param culprit null if the target does not say which one it is
-     */
-    public RecordRefused(String reason, @Nullable SinkMessage culprit) {
-        super(reason, null, false, false);
-        this.culprit = culprit;
+    /** How strongly the error itself points at the message rather than at the target. */
+    public enum Blame {
+        /** No state of the target would help, as with a payload that a template cannot read. */
+        CERTAIN,
+        /** The target blames the message, as with a constraint violation or HTTP 400. */
+        LIKELY,
+        /** It could be either, as with a missing partition or HTTP 500. */
+        UNCLEAR
     }
 
+    private final transient @Nullable SinkMessage culprit;
+    private final Blame blame;
+    private final String code;
+    private final Duration patience;
+
+    /** A message that can never be written. */
+    public RecordRefused(String reason, SinkMessage culprit) {
+        this(reason, culprit, Blame.CERTAIN, "", Duration.ZERO);
+    }
+
+    private RecordRefused(
+            String reason,
+            @Nullable SinkMessage culprit,
+            Blame blame,
+            String code,
+            Duration patience) {
+        super(reason, null, false, false);
+        this.culprit = culprit;
+        this.blame = blame;
+        this.code = code;
+        this.patience = patience;
+    }
+
+    public static RecordRefused likely(String reason, @Nullable SinkMessage culprit) {
+        return new RecordRefused(reason, culprit, Blame.LIKELY, "", Duration.ZERO);
+    }
+
+    public static RecordRefused unclear(String reason, String code, Duration patience) {
+        return new RecordRefused(reason, null, Blame.UNCLEAR, code, patience);
+    }
+
+    /** Null if the error does not identify the message. */
     public @Nullable SinkMessage culprit() {
         return culprit;
+    }
+
+    public Blame blame() {
+        return blame;
+    }
+
+    /** Identifies an unclear error across messages. */
+    public String code() {
+        return code;
+    }
+
+    /**
+     * How long the target gets to recover from an unclear error before the message is suspected.
+     */
+    public Duration patience() {
+        return patience;
     }
 
     @Override

@@ -16,10 +16,20 @@ public interface SinkTarget extends AutoCloseable {
      * Writes all of the messages, with the position behind them, or none.
      *
      * @return what the target said, for people
-     * @throws RecordRefused if one of them will never be taken; the connection stays usable
+     * @throws RecordRefused if one of them may be at fault; the connection stays usable. A single
+     *     message is refused only on freshly loaded metadata
      * @throws IOException if they may be taken later, or were; the connection is of no more use
      */
     String write(List<SinkMessage> messages) throws RecordRefused, IOException;
+
+    /** Whether it stores positions and can roll a write back. */
+    boolean isTransactional();
+
+    /**
+     * Tests whether the target accepts a message, and fails like {@link #write} if not. A
+     * transactional target rolls the write back; any other keeps the message.
+     */
+    void probe(SinkMessage message) throws RecordRefused, IOException;
 
     @Override
     void close();

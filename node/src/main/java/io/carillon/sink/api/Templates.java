@@ -19,6 +19,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,7 @@ public final class Templates {
     /** The bytes of a template; null if it is one field, which the message does not have. */
     public static byte @Nullable [] bytes(Template template, SinkMessage message)
             throws RecordRefused {
-        Field only = template.onlyField();
-        if (only != null && only.kind() == Field.Kind.PAYLOAD) {
+        if (template.isPayload()) {
             return message.payload();
         }
         String text = body(template, message);
@@ -79,6 +79,8 @@ public final class Templates {
                 String string =
                         new JsonPrimitive(Objects.toString(text(field, message), "")).toString();
                 json.append(string, 1, string.length() - 1);
+            } else if (field.kind() == Field.Kind.JSON) {
+                json.append(wellFormed(json(field, message).toString(), message));
             } else {
                 json.append(json(field, message));
             }
@@ -87,20 +89,68 @@ public final class Templates {
         return json.toString();
     }
 
+    /** Whether a template that gave null did so for a JSON null, not for an absent field. */
+    public static boolean isExplicitNull(Template template, SinkMessage message)
+            throws RecordRefused {
+        Field only = template.onlyField();
+        return only != null
+                && only.kind() == Field.Kind.JSON
+                && member(message.json(), only.path()) != null;
+    }
+
     private static JsonElement json(Field field, SinkMessage message) throws RecordRefused {
+        return field.epoch() == null ? rawJson(field, message) : string(text(field, message));
+    }
+
+    private static JsonElement string(@Nullable String text) {
+        return text == null ? JsonNull.INSTANCE : new JsonPrimitive(text);
+    }
+
+    private static JsonElement rawJson(Field field, SinkMessage message) throws RecordRefused {
         return switch (field.kind()) {
-            case JSON -> member(message.json(), field.path());
+            case JSON ->
+                    Objects.requireNonNullElse(
+                            member(message.json(), field.path()), JsonNull.INSTANCE);
             case PROPERTIES -> properties(message.properties());
             case QOS -> new JsonPrimitive(message.queued().qos().level());
             case RETAIN -> new JsonPrimitive(message.queued().retain());
-            case ID, TIME, TOPIC, LEVEL, CLIENT, USER, PAYLOAD, BASE64, PROPERTY -> {
-                String text = text(field, message);
-                yield text == null ? JsonNull.INSTANCE : new JsonPrimitive(text);
-            }
+            case ID, TIME, TOPIC, LEVEL, CLIENT, USER, PAYLOAD, BASE64, PROPERTY ->
+                    string(rawText(field, message));
         };
     }
 
     private static @Nullable String text(Field field, SinkMessage message) throws RecordRefused {
+        String text = rawText(field, message);
+        TimeUnit unit = field.epoch();
+        if (text == null || unit == null) {
+            return text;
+        }
+        Instant time = EpochTime.parse(text.strip(), unit);
+        if (time == null) {
+            throw new RecordRefused(
+                    "a field is not an epoch time in " + unit.name().toLowerCase(Locale.ROOT),
+                    message);
+        }
+        return time.toString();
+    }
+
+    /**
+     * A JSON escape can give half a surrogate pair, which UTF-8 encoding would replace with '?'.
+     */
+    private static @Nullable String wellFormed(@Nullable String text, SinkMessage message)
+            throws RecordRefused {
+        int at = 0;
+        while (text != null && at < text.length()) {
+            int codePoint = text.codePointAt(at);
+            if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
+                throw new RecordRefused("a JSON string has an unpaired surrogate", message);
+            }
+            at += Character.charCount(codePoint);
+        }
+        return text;
+    }
+
+    private static @Nullable String rawText(Field field, SinkMessage message) throws RecordRefused {
         return switch (field.kind()) {
             case ID -> message.id();
             case TIME -> TimeText.of(message.stamp().millis());
@@ -112,7 +162,8 @@ public final class Templates {
             case PAYLOAD -> payload(message);
             case BASE64 -> Base64.getEncoder().encodeToString(message.payload());
             case PROPERTY -> property(message.properties(), field.path().getFirst());
-            case JSON, PROPERTIES, QOS, RETAIN -> text(json(field, message));
+            case JSON -> wellFormed(text(rawJson(field, message)), message);
+            case PROPERTIES, QOS, RETAIN -> text(rawJson(field, message));
         };
     }
 
@@ -164,7 +215,7 @@ public final class Templates {
         return all.isEmpty() ? JsonNull.INSTANCE : all;
     }
 
-    private static JsonElement member(JsonElement root, List<String> path) {
+    private static @Nullable JsonElement member(JsonElement root, List<String> path) {
         JsonElement at = root;
         for (String step : path) {
             JsonElement next =
@@ -176,7 +227,10 @@ public final class Templates {
                                 array.get(Integer.parseInt(step));
                         default -> null;
                     };
-            at = next == null ? JsonNull.INSTANCE : next;
+            if (next == null) {
+                return null;
+            }
+            at = next;
         }
         return at;
     }

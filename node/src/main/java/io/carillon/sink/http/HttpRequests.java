@@ -2,18 +2,21 @@ package io.carillon.sink.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.carillon.config.sink.Field;
 import io.carillon.config.sink.HttpConfig;
+import io.carillon.config.sink.StrictJson;
 import io.carillon.config.sink.Template;
 import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.TargetSetup;
 import io.carillon.sink.api.Templates;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
-import java.net.http.HttpRequest;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -22,12 +25,22 @@ import java.util.regex.Pattern;
 /** Makes the requests of messages. */
 final class HttpRequests {
     private static final String JSON = "application/json";
+    private static final String BINARY = "application/octet-stream";
     private static final String CONTENT_TYPE = "Content-Type";
     private static final Pattern HEADER_TEXT = Pattern.compile("[ -~]+");
-    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+    private static final String FORM = "application/x-www-form-urlencoded";
+
+    /** Servers collapse such segments, some after decoding, which would select another resource. */
+    private static final Pattern COLLAPSED_SEGMENT =
+            Pattern.compile("/(?=/|$)|(/|%2F|%5C)\\.\\.?(?=/|%2F|%5C|$)");
+
+    /** A POST; {@code target} is its path and query. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Request(String target, HttpHeaders headers, byte[] body) {}
 
     private static final String FIELDS =
             "{\"id\":${id},\"time\":${time},\"topic\":${topic},\"qos\":${qos},\"retain\":${retain},\"client\":${client},\"user\":${user},\"properties\":${properties},";
+    private static final Template PAYLOAD = Template.of("${payload}");
     private static final Template OF_TEXT = Template.of(FIELDS + "\"payload\":${payload}}");
     private static final Template OF_BYTES =
             Template.of(FIELDS + "\"payloadBase64\":${payloadBase64}}");
@@ -46,11 +59,11 @@ final class HttpRequests {
 
     private final HttpConfig config;
     private final Map<String, Template> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final HttpRequest.Builder common;
+    private final HttpHeaders common = new DefaultHttpHeaders().set("User-Agent", "Carillon");
 
     HttpRequests(HttpConfig config, TargetSetup setup) throws IOException {
         this.config = config;
-        this.common = HttpRequest.newBuilder(config.url()).header("User-Agent", "Carillon");
+
         if (!config.array()) {
             headers.putAll(STANDARD_HEADERS);
         }
@@ -62,7 +75,7 @@ final class HttpRequests {
         Optional<String> user = setup.login().user();
         Optional<String> password = setup.password();
         if (user.isPresent()) {
-            common.header(
+            common.set(
                     "Authorization",
                     "Basic "
                             + Base64.getEncoder()
@@ -72,49 +85,94 @@ final class HttpRequests {
         } else if (password.isPresent()) {
             if (!HEADER_TEXT
                     .matcher(password.get())
-                    .matches()) { // Java's own message would show it
+                    .matches()) { // Netty's own message would show it
                 throw new IOException(
                         "the token of sink " + setup.sink() + " is not one line of ASCII");
             }
             boolean bearer = config.tokenHeader().equalsIgnoreCase("Authorization");
-            common.header(
-                    config.tokenHeader(), bearer ? "Bearer " + password.get() : password.get());
+            common.set(
+                    config.tokenHeader(),
+                    bearer ? "Bearer " + password.get() : password.get().strip());
         }
     }
 
-    HttpRequest of(List<SinkMessage> messages) throws RecordRefused {
+    Request of(List<SinkMessage> messages) throws RecordRefused {
         SinkMessage first = messages.getFirst();
-        HttpRequest.Builder request = common.copy().header(CONTENT_TYPE, contentType(first));
+        HttpHeaders all = common.copy();
         for (Map.Entry<String, Template> header : headers.entrySet()) {
-            String value = Templates.text(header.getValue(), first, HttpRequests::percentEncoded);
+            String value = Templates.text(header.getValue(), first, PercentEncoding::header);
             if (value != null) {
-                request.setHeader(header.getKey(), value);
+                all.set(header.getKey(), value.strip());
             }
         }
         if (config.array()) {
-            request.header("Idempotency-Key", first.id() + "+" + messages.size());
+            all.set("Idempotency-Key", first.id() + "+" + messages.size());
         }
-        return request.POST(
-                        HttpRequest.BodyPublishers.ofByteArray(
-                                config.array() ? array(messages) : body(first)))
-                .build();
+        byte[] body =
+                config.array()
+                        ? array(messages)
+                        : body(first, all.get(CONTENT_TYPE, "").startsWith(FORM));
+        if (!all.contains(CONTENT_TYPE)) {
+            all.set(CONTENT_TYPE, contentType(first, body));
+        }
+        return new Request(target(first), all, body);
     }
 
-    private String contentType(SinkMessage message) {
-        if (config.array() || config.body().filter(Template::isJson).isPresent()) {
+    private String target(SinkMessage message) throws RecordRefused {
+        Template template = config.url().path();
+        String path = encoded(template, message);
+        if (!template.fields().isEmpty()
+                && collapsedSegments(path)
+                        > collapsedSegments(String.join("x", template.texts()))) {
+            throw new RecordRefused(
+                    "a field makes a segment of the URL's path empty, '.' or '..'", message);
+        }
+        return PercentEncoding.ascii(
+                (path.isEmpty() ? "/" : path) + encoded(config.url().query(), message));
+    }
+
+    private static long collapsedSegments(String path) {
+        return COLLAPSED_SEGMENT.matcher(path).results().count();
+    }
+
+    private static String encoded(Template template, SinkMessage message) throws RecordRefused {
+        return Objects.toString(Templates.text(template, message, PercentEncoding::component), "");
+    }
+
+    private String contentType(SinkMessage message, byte[] body) {
+        Template template = config.body().orElse(PAYLOAD);
+        if (config.array() || template.isJson()) {
             return JSON;
         }
-        String published = config.body().isPresent() ? null : message.properties().contentType();
-        return published != null && HEADER_TEXT.matcher(published).matches()
-                ? published
-                : "application/octet-stream";
+        if (template.isPayload()) {
+            String published = Objects.toString(message.properties().contentType(), "").strip();
+            if (HEADER_TEXT.matcher(published).matches()) {
+                return published;
+            }
+            if (message.text() == null) {
+                return BINARY;
+            }
+        }
+        String text = new String(body, UTF_8).stripLeading();
+        Field only = template.onlyField();
+        boolean mayBeJson =
+                text.startsWith("{")
+                        || text.startsWith("[")
+                        || (only != null && only.kind() == Field.Kind.JSON);
+        if (mayBeJson && StrictJson.parse(text) != null) {
+            return JSON;
+        }
+        return text.chars().anyMatch(c -> c < ' ' && !Character.isWhitespace(c))
+                ? BINARY
+                : "text/plain; charset=utf-8";
     }
 
-    private byte[] body(SinkMessage message) throws RecordRefused {
-        byte[] body =
-                config.body().isPresent()
-                        ? Templates.bytes(config.body().get(), message)
-                        : message.payload();
+    private byte[] body(SinkMessage message, boolean isForm) throws RecordRefused {
+        Template template = config.body().orElse(PAYLOAD);
+        if (isForm && template.onlyField() == null) {
+            return encoded(template, message).getBytes(UTF_8);
+        }
+        byte[] body = Templates.bytes(template, message);
         return body == null ? new byte[0] : body;
     }
 
@@ -128,18 +186,5 @@ final class HttpRequests {
                             message));
         }
         return array.toString().getBytes(UTF_8);
-    }
-
-    /** A value with %XX for each byte that a header can't carry, for a blank, and for % and +. */
-    private static String percentEncoded(String value) {
-        StringBuilder encoded = new StringBuilder(value.length());
-        for (byte each : value.getBytes(UTF_8)) {
-            if (each > ' ' && each < 0x7F && each != '%' && each != '+') {
-                encoded.append((char) each);
-            } else {
-                encoded.append('%').append(HEX.toHexDigits(each));
-            }
-        }
-        return encoded.toString();
     }
 }

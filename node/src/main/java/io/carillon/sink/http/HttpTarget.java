@@ -1,8 +1,8 @@
 package io.carillon.sink.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.carillon.config.remote.RemoteTlsConfig;
 import io.carillon.config.sink.HttpConfig;
+import io.carillon.config.sink.UrlTemplate;
 import io.carillon.remote.RemoteFiles;
 import io.carillon.sink.api.Position;
 import io.carillon.sink.api.RecordRefused;
@@ -10,13 +10,11 @@ import io.carillon.sink.api.RetryLater;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.TargetSetup;
-import java.io.ByteArrayOutputStream;
+import io.carillon.sink.api.WriteTimedOut;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -24,37 +22,63 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Posts messages to a web service, one request at a time. It keeps no position: at least once. */
 public final class HttpTarget implements SinkTarget {
-    private static final int ANSWER_BYTES_SHOWN = 300;
+
     private static final long RETRY_AFTER_MILLIS_MAX = Duration.ofHours(1).toMillis();
 
-    /** Answers from 400 on that are not about the message: log-in, address, or the moment. */
-    private static final Set<Integer> PASSING = Set.of(401, 403, 404, 405, 407, 408, 421, 425, 429);
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final HttpClient client;
-    private final HttpRequests requests;
+    /** For errors that far more often come from the service than from a message. */
+    private static final Duration LONG_PATIENCE = Duration.ofSeconds(15);
+
+    /** How many timeouts in a row make one message a suspect. */
+    private static final int TIMEOUTS_MAX = 10;
+
+    private final HttpConnection connection;
     private final HttpConfig config;
     private final TargetSetup setup;
+    private HttpRequests requests;
+    private ResponseExcerpts excerpts;
 
     public HttpTarget(HttpConfig config, TargetSetup setup) throws IOException {
         this.config = config;
         this.setup = setup;
-        this.requests = new HttpRequests(config, setup);
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .connectTimeout(Duration.ofMillis(setup.timeoutMillis()));
-        if (setup.login().tls().isPresent()) {
-            builder.sslContext(RemoteFiles.context(setup.login().tls().get()));
+        loadCredentials();
+        Optional<RemoteTlsConfig> tls = setup.login().tls();
+        this.connection =
+                new HttpConnection(
+                        config.url(),
+                        tls.isPresent() ? RemoteFiles.context(tls.get()) : defaultTls(config.url()),
+                        setup.timeoutMillis());
+    }
+
+    private static @Nullable SSLContext defaultTls(UrlTemplate url) throws IOException {
+        try {
+            return url.isSecure() ? SSLContext.getDefault() : null;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("TLS is unavailable: " + e.getMessage(), e);
         }
-        this.client = builder.build();
+    }
+
+    private void loadCredentials() throws IOException {
+        requests = new HttpRequests(config, setup);
+        excerpts = new ResponseExcerpts(config.url(), setup.password());
+    }
+
+    @Override
+    public boolean isTransactional() {
+        return false;
+    }
+
+    @Override
+    public void probe(SinkMessage message) throws RecordRefused, IOException {
+        write(List.of(message));
     }
 
     @Override
@@ -64,53 +88,62 @@ public final class HttpTarget implements SinkTarget {
 
     @Override
     public String write(List<SinkMessage> messages) throws RecordRefused, IOException {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        HttpResponse<Void> response = send(requests.of(messages), body);
-        int status = response.statusCode();
-        String said =
-                ("HTTP " + status + " " + body.toString(UTF_8).replaceAll("[\\p{Cntrl}\\s]+", " "))
-                        .strip();
+        ResponseReader.Response response = send(messages);
+        int status = response.status();
+        String said = ("HTTP " + status + " " + excerpts.of(response.body())).strip();
         if (status / 100 == 2) {
             return said;
         }
-        if (status / 100 == 4 && !PASSING.contains(status)) {
-            throw new RecordRefused(said, null);
-        }
         String reason = config.address() + " answers " + said + advice(status);
-        throw new RetryLater(
-                reason,
-                response.headers()
-                        .firstValue("Retry-After")
-                        .map(HttpTarget::delayMillis)
-                        .orElse(0L));
+        String retryAfter = response.retryAfter();
+        if (retryAfter != null) {
+            throw new RetryLater(reason, delayMillis(retryAfter));
+        }
+        if (status < 400 || (status == 404 && !config.url().hasFields())) {
+            throw new IOException(reason);
+        }
+        loadCredentials();
+        switch (status) {
+            case 401, 402, 405, 407, 421, 423, 425, 426, 429, 502, 503, 507, 511 ->
+                    throw new IOException(reason);
+            case 408, 504 -> throw timedOut(messages, reason);
+            case 400, 413, 414, 415, 422, 431 -> throw RecordRefused.likely(said, null);
+            default ->
+                    throw RecordRefused.unclear(
+                            reason,
+                            "HTTP " + status,
+                            status == 403 || status == 409 ? LONG_PATIENCE : PATIENCE);
+        }
     }
 
-    private HttpResponse<Void> send(HttpRequest request, ByteArrayOutputStream body)
-            throws IOException {
-        Consumer<Optional<byte[]>> beginning =
-                part ->
-                        part.ifPresent(
-                                bytes ->
-                                        body.write(
-                                                bytes,
-                                                0,
-                                                Math.min(
-                                                        bytes.length,
-                                                        ANSWER_BYTES_SHOWN - body.size())));
+    private RecordRefused timedOut(List<SinkMessage> messages, String reason) throws WriteTimedOut {
+        if (messages.size() > 1) {
+            throw new WriteTimedOut(reason);
+        }
+        return RecordRefused.unclear(
+                reason, "timeout", Duration.ofMillis(setup.timeoutMillis() * TIMEOUTS_MAX));
+    }
+
+    private ResponseReader.Response send(List<SinkMessage> messages)
+            throws RecordRefused, IOException {
         try {
-            // The client's own limit ends with the headers.
-            return client.sendAsync(
-                            request, HttpResponse.BodyHandlers.ofByteArrayConsumer(beginning))
-                    .get(setup.timeoutMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
+            return connection.post(requests.of(messages));
+        } catch (IOException e) {
             String reason =
                     e.getCause() instanceof ConnectException
                             ? "no connection"
                             : TargetSetup.reason(e);
             throw new IOException(config.address() + " is not reached: " + reason, e);
+        } catch (ExecutionException e) {
+            String reason = config.address() + " sent no response: " + TargetSetup.reason(e);
+            if (!(e.getCause()
+                    instanceof IOException)) { // a TLS alert: reconnecting reloads the certificates
+                throw new IOException(reason, e);
+            }
+            throw RecordRefused.unclear(reason, "closed", LONG_PATIENCE);
         } catch (TimeoutException e) {
-            throw new IOException(
-                    config.address() + " does not answer within " + setup.key("timeout"), e);
+            throw timedOut(
+                    messages, config.address() + " does not answer within " + setup.key("timeout"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the node stops");
@@ -146,6 +179,6 @@ public final class HttpTarget implements SinkTarget {
 
     @Override
     public void close() {
-        client.shutdownNow();
+        connection.close();
     }
 }

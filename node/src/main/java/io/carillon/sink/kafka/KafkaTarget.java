@@ -1,23 +1,22 @@
 package io.carillon.sink.kafka;
 
+import io.carillon.config.schema.UrlSecrets;
 import io.carillon.config.sink.KafkaConfig;
-import io.carillon.config.sink.Template;
 import io.carillon.sink.api.Position;
 import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.TargetSetup;
-import io.carillon.sink.api.Templates;
+import io.carillon.sink.api.WriteTimedOut;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,10 +24,14 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -39,20 +42,22 @@ import org.jspecify.annotations.Nullable;
  * position behind it are one transaction; opening fences whoever had the queue before.
  */
 public final class KafkaTarget implements SinkTarget {
-    private static final Pattern NOT_IN_NAMES = Pattern.compile("[^A-Za-z0-9._-]");
-
-    /** Not those of Kafka's own topics. */
-    private static final Pattern NAME = Pattern.compile("(?!__|\\.\\.?$).{1,249}");
+    /** How long a missing permission or an unknown error is put down to Kafka alone. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private final KafkaConfig config;
     private final TargetSetup setup;
     private final KafkaPositions positions;
+    private final KafkaRecords records;
+    private final MissingTopics missing;
     private final Producer<byte[], byte[]> producer;
     private Optional<Position> position = Optional.empty();
 
     private KafkaTarget(KafkaConfig config, TargetSetup setup, KafkaSettings settings) {
         this.config = config;
         this.setup = setup;
+        this.records = new KafkaRecords(config, setup);
+        this.missing = new MissingTopics(settings);
         this.positions = new KafkaPositions(config.positionsTopic(), setup.queueId());
         this.producer =
                 new KafkaProducer<>(
@@ -90,57 +95,65 @@ public final class KafkaTarget implements SinkTarget {
     }
 
     @Override
+    public boolean isTransactional() {
+        return true;
+    }
+
+    @Override
     public String write(List<SinkMessage> messages) throws RecordRefused, IOException {
-        List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>(messages.size());
-        for (SinkMessage message : messages) {
-            records.add(record(message));
-        }
-        List<Future<RecordMetadata>> sent = new ArrayList<>(records.size());
+        RecordMetadata last = transact(messages, true);
+        return "committed to %s, partition %d, offset %d"
+                .formatted(last.topic(), last.partition(), last.offset());
+    }
+
+    @Override
+    public void probe(SinkMessage message) throws RecordRefused, IOException {
+        transact(List.of(message), false);
+    }
+
+    private RecordMetadata transact(List<SinkMessage> messages, boolean commit)
+            throws RecordRefused, IOException {
+        List<Future<RecordMetadata>> sent = new ArrayList<>(messages.size());
         try {
+            List<ProducerRecord<byte[], byte[]>> batch = records(messages);
             producer.beginTransaction();
-            for (ProducerRecord<byte[], byte[]> record : records) {
+            for (ProducerRecord<byte[], byte[]> record : batch) {
                 sent.add(producer.send(record));
             }
             var _ = producer.send(positions.record(messages.getLast().position()));
-            producer.commitTransaction();
-            RecordMetadata last = sent.getLast().get();
-            return "committed to %s, partition %d, offset %d"
-                    .formatted(last.topic(), last.partition(), last.offset());
+            if (commit) {
+                producer.commitTransaction();
+                return sent.getLast().get();
+            }
+            producer.flush();
+            RecordMetadata accepted = sent.getLast().get();
+            producer.abortTransaction();
+            return accepted;
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
             throw refusal(messages, sent, e);
         }
     }
 
-    private ProducerRecord<byte[], byte[]> record(SinkMessage message) throws RecordRefused {
-        String topic =
-                Templates.text(
-                        config.topic(),
-                        message,
-                        value -> NOT_IN_NAMES.matcher(value.replace('/', '.')).replaceAll("_"));
-        if (topic == null
-                || !NAME.matcher(topic).matches()
-                || topic.equals(config.positionsTopic())) {
-            throw new RecordRefused(
-                    setup.key("kafka.topic")
-                            + " gives no name that the message may have: '"
-                            + Objects.toString(topic, "")
-                            + "'",
-                    message);
-        }
-        ProducerRecord<byte[], byte[]> record =
-                new ProducerRecord<>(
-                        topic,
-                        null,
-                        message.stamp().millis(),
-                        Templates.bytes(config.key(), message),
-                        Templates.bytes(config.value(), message));
-        for (Map.Entry<String, Template> header : config.headers().entrySet()) {
-            byte[] value = Templates.bytes(header.getValue(), message);
-            if (value != null) {
-                record.headers().add(header.getKey(), value);
+    private List<ProducerRecord<byte[], byte[]>> records(List<SinkMessage> messages)
+            throws RecordRefused, InterruptedException {
+        List<ProducerRecord<byte[], byte[]>> batch = new ArrayList<>(messages.size());
+        for (SinkMessage message : messages) {
+            ProducerRecord<byte[], byte[]> record = records.of(message);
+            if (missing.isStillMissing(record.topic())) {
+                throw missingTopic(record.topic(), message);
             }
+            batch.add(record);
         }
-        return record;
+        return batch;
+    }
+
+    private RecordRefused missingTopic(String topic, @Nullable SinkMessage message) {
+        return RecordRefused.likely(
+                "the Kafka topic "
+                        + topic
+                        + " does not exist; create it, or fix "
+                        + setup.key("kafka.topic"),
+                message);
     }
 
     /**
@@ -150,20 +163,51 @@ public final class KafkaTarget implements SinkTarget {
      */
     private RecordRefused refusal(
             List<SinkMessage> messages, List<Future<RecordMetadata>> sent, Exception failure)
-            throws IOException {
+            throws RecordRefused, IOException {
+        // Kafka may fail a whole batch alike, and then the first failure identifies nothing.
+        boolean single = sent.stream().filter(each -> causeOf(each) != null).count() == 1;
         for (int i = 0; i < sent.size(); i++) {
             Throwable cause = causeOf(sent.get(i));
-            if (cause != null && isAboutARecord(cause)) {
+            RecordRefused refusal = cause == null ? null : classify(cause, messages.get(i), single);
+            if (refusal != null) {
                 try {
                     producer.abortTransaction();
                 } catch (RuntimeException e) {
                     throw failure(config, setup, e);
                 }
-                // Where Kafka refuses a batch of its own, all in it fail alike: this is but a hint.
-                return new RecordRefused(TargetSetup.reason(cause), messages.get(i));
+                return refusal;
             }
         }
-        throw failure(config, setup, failure);
+        IOException described = failure(config, setup, failure);
+        throw isCausedBy(failure, TimeoutException.class)
+                ? new WriteTimedOut(String.valueOf(described.getMessage()))
+                : described;
+    }
+
+    /** Null if the error concerns Kafka, or a topic that the message did not choose. */
+    private @Nullable RecordRefused classify(Throwable cause, SinkMessage message, boolean single)
+            throws RecordRefused {
+        boolean choseTopic = !config.topic().fields().isEmpty();
+        if (choseTopic && isCausedBy(cause, UnknownTopicOrPartitionException.class)) {
+            String topic = records.of(message).topic();
+            missing.add(topic);
+            return missingTopic(topic, single ? message : null);
+        }
+        String reason = TargetSetup.reason(cause);
+        return switch (cause) {
+            case RecordTooLargeException _,
+                    RecordBatchTooLargeException _,
+                    InvalidRecordException _,
+                    InvalidTimestampException _ ->
+                    RecordRefused.likely(reason, single ? message : null);
+            case InvalidTopicException _ -> choseTopic ? RecordRefused.likely(reason, null) : null;
+            case TopicAuthorizationException _ ->
+                    choseTopic ? RecordRefused.unclear(reason, reason, PATIENCE) : null;
+            case RetriableException _ -> null;
+            case ApiException _ ->
+                    RecordRefused.unclear(reason, cause.getClass().getName(), PATIENCE);
+            default -> null;
+        };
     }
 
     private static @Nullable Throwable causeOf(Future<RecordMetadata> sent) {
@@ -178,31 +222,27 @@ public final class KafkaTarget implements SinkTarget {
         }
     }
 
-    /** A topic that is missing or forbidden is the record's fault only if the record chose it. */
-    private boolean isAboutARecord(Throwable cause) {
-        boolean ofTopic =
-                cause instanceof InvalidTopicException
-                        || cause instanceof TopicAuthorizationException
-                        || cause instanceof UnknownTopicOrPartitionException
-                        || cause.getCause() instanceof UnknownTopicOrPartitionException;
-        return cause instanceof RecordTooLargeException
-                || cause instanceof RecordBatchTooLargeException
-                || cause instanceof InvalidRecordException
-                || ofTopic && !config.topic().fields().isEmpty();
+    private static boolean isCausedBy(Throwable failure, Class<? extends Throwable> kind) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(kind::isInstance);
     }
 
     private static IOException failure(KafkaConfig config, TargetSetup setup, Exception cause) {
         if (cause instanceof InterruptedException) {
             Thread.currentThread().interrupt();
         }
-        boolean refused =
-                Stream.<Throwable>iterate(cause, Objects::nonNull, Throwable::getCause)
-                        .anyMatch(SaslAuthenticationException.class::isInstance);
+        boolean refused = isCausedBy(cause, SaslAuthenticationException.class);
+        String reason = TargetSetup.reason(cause);
+        String masked =
+                config.tokenUrl()
+                        .map(URI::getRawQuery)
+                        .map(query -> reason.replace(query, UrlSecrets.MASK))
+                        .orElse(reason);
         return new IOException(
                 "Kafka at "
                         + config.servers().getFirst()
                         + ": "
-                        + TargetSetup.reason(cause)
+                        + masked
                         + (refused ? "; check " + setup.key("user") + " and its password" : ""),
                 cause);
     }
@@ -210,5 +250,6 @@ public final class KafkaTarget implements SinkTarget {
     @Override
     public void close() {
         producer.close(Duration.ZERO);
+        missing.close();
     }
 }

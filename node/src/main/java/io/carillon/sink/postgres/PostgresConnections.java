@@ -2,6 +2,7 @@ package io.carillon.sink.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.carillon.config.schema.UrlSecrets;
 import io.carillon.config.sink.PostgresConfig;
 import io.carillon.sink.api.TargetSetup;
 import java.io.IOException;
@@ -13,19 +14,28 @@ import java.util.Objects;
 import java.util.Properties;
 import org.postgresql.Driver;
 
-/** Opens connections to PostgreSQL, and puts its errors into words. */
+/** Opens connections to PostgreSQL. */
 final class PostgresConnections {
+    /** Lets the server's statement timeout fire first, which leaves no doubt about the outcome. */
+    private static final int SOCKET_GRACE_SECONDS = 2;
+
     private PostgresConnections() {}
 
     static Connection open(PostgresConfig config, TargetSetup setup) throws IOException {
         URI url = config.url();
         String authority = url.getRawAuthority();
         int at = authority.lastIndexOf('@');
-        String seconds = Long.toString(Math.ceilDiv(setup.timeoutMillis(), 1_000));
+        long seconds = Math.ceilDiv(setup.timeoutMillis(), 1_000);
         Properties settings = new Properties();
         settings.setProperty("ApplicationName", "carillon " + setup.sink());
-        settings.setProperty("connectTimeout", seconds);
-        settings.setProperty("socketTimeout", seconds);
+        settings.setProperty("connectTimeout", Long.toString(seconds));
+        settings.setProperty("socketTimeout", Long.toString(seconds + SOCKET_GRACE_SECONDS));
+        settings.setProperty("tcpKeepAlive", "true");
+        if (authority.indexOf(',', at) >= 0) {
+            settings.setProperty("targetServerType", "primary");
+            settings.setProperty(
+                    "hostRecheckSeconds", "0"); // cached roles are wrong after a failover
+        }
         settings.setProperty("logServerErrorDetail", "false"); // it would quote the rows
         if (at >= 0) {
             settings.setProperty(
@@ -36,35 +46,24 @@ final class PostgresConnections {
         setup.password().ifPresent(password -> settings.setProperty("password", password));
         setup.login().tls().ifPresent(tls -> PostgresTls.configure(tls, settings));
         String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();
-        String jdbc =
-                "jdbc:postgresql://"
-                        + authority.substring(at + 1)
-                        + path
-                        + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+        // Behind a transaction pooler, a named prepared statement may be another client's. The last
+        // value of an option wins, so the URL cannot turn them on again.
+        String options =
+                (url.getRawQuery() == null ? "" : url.getRawQuery() + "&") + "prepareThreshold=0";
+        String address = "jdbc:postgresql://" + authority.substring(at + 1) + path;
+        // The driver logs a URL that it cannot parse, so it first gets one without the options.
+        if (Driver.parseURL(address, null) == null) {
+            throw new IOException(
+                    setup.key("postgres.url") + " has an invalid port or database name");
+        }
+        String jdbc = address + "?" + options;
         try {
             return Objects.requireNonNull(
                     new Driver().connect(jdbc, settings), "a URL of PostgreSQL");
         } catch (SQLException e) {
-            throw failure(config, setup, e);
+            throw new IOException(
+                    new PostgresErrors(config, setup).describe(e).replace(options, UrlSecrets.MASK),
+                    e);
         }
-    }
-
-    static IOException failure(PostgresConfig config, TargetSetup setup, SQLException cause) {
-        String advice =
-                switch (String.valueOf(cause.getSQLState())) {
-                    case "28000", "28P01" -> "; check " + setup.key("user") + " and its password";
-                    case "3D000" -> "; make it, or mend " + setup.key("postgres.url");
-                    case "42501" ->
-                            "; grant the right, or make the tables by: carillonctl sink schema "
-                                    + setup.sink();
-                    default -> "";
-                };
-        return new IOException(
-                "PostgreSQL at "
-                        + config.url().getRawAuthority()
-                        + ": "
-                        + TargetSetup.reason(cause)
-                        + advice,
-                cause);
     }
 }

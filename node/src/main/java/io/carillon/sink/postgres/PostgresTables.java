@@ -3,15 +3,12 @@ package io.carillon.sink.postgres;
 import io.carillon.config.sink.PostgresConfig;
 import io.carillon.config.sink.Template;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The names and definitions of a sink's two tables. */
 public record PostgresTables(PostgresConfig config) {
     private static final String POSITIONS = "carillon_positions";
-
-    private static final List<String> OWN_COLUMNS =
-            List.of("time", "topic", "payload", "qos", "retain", "client", "user", "properties");
 
     /** The SQL that makes the table of positions, and that of messages if it is our own. */
     public String schema() {
@@ -32,10 +29,19 @@ public record PostgresTables(PostgresConfig config) {
               retain boolean NOT NULL,
               client text,
               "user" text,
-              properties jsonb
+              properties jsonb%s
             );
             """
-                .formatted(messages());
+                .formatted(
+                        messages(),
+                        config.keyColumns().isEmpty() ? "" : ",\n  PRIMARY KEY (" + key() + ")");
+    }
+
+    /** The key columns of an upsert, as an SQL list. */
+    String key() {
+        return config.keyColumns().stream()
+                .map(PostgresTables::quoted)
+                .collect(Collectors.joining(", "));
     }
 
     String createPositions() {
@@ -54,7 +60,8 @@ public record PostgresTables(PostgresConfig config) {
     Map<String, Template> columns() {
         Map<String, Template> columns = new LinkedHashMap<>(config.columns());
         if (isOwn()) {
-            OWN_COLUMNS.forEach(name -> columns.put(name, Template.of("${" + name + "}")));
+            PostgresConfig.DEFAULT_COLUMNS.forEach(
+                    name -> columns.put(name, Template.of("${" + name + "}")));
         }
         return columns;
     }

@@ -7,73 +7,55 @@ import io.carillon.sink.api.SinkMessage;
 import io.carillon.sink.api.SinkTarget;
 import io.carillon.sink.api.TargetSetup;
 import java.io.IOException;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Writes messages into a table, exactly once. One statement inserts a batch and moves the position,
- * if that is where this writer left it. So no transaction is ever open while the network decides,
- * and a writer that was replaced adds nothing.
+ * if that is where this writer left it, so a writer that was replaced adds nothing.
  */
 public final class PostgresTarget implements SinkTarget {
-    /** The SQLSTATEs that are about a row: data, constraints, limits, and a trigger's exception. */
-    private static final Pattern ABOUT_A_ROW = Pattern.compile("2[123]...|54000|P0001");
-
-    private static final int POSITION_PARAMETERS = 5;
-
-    private final Connection connection;
+    private final Transactions database;
     private final PostgresTables tables;
+    private final PostgresErrors errors;
     private final TargetSetup setup;
-    private final List<Column> columns;
-    private final PreparedStatement write;
+    private BatchInsert insert;
     private Position position;
 
-    private PostgresTarget(Connection connection, PostgresTables tables, TargetSetup setup)
-            throws SQLException, IOException {
-        this.connection = connection;
-        this.tables = tables;
+    private PostgresTarget(Transactions database, PostgresConfig config, TargetSetup setup)
+            throws IOException {
+        this.database = database;
+        this.tables = new PostgresTables(config);
+        this.errors = new PostgresErrors(config, setup);
         this.setup = setup;
-        if (tables.isOwn()) {
-            makeIfMissing(tables.messages(), tables.createMessages());
+        try {
+            if (tables.isOwn()) {
+                createIfMissing(tables.messages(), tables.createMessages());
+            }
+            this.insert = new BatchInsert(tables, TableLayout.load(database, tables, setup));
+            createIfMissing(tables.positions(), tables.createPositions());
+            this.position = readPosition();
+        } catch (SQLException e) {
+            throw new IOException(errors.describe(e), e);
         }
-        this.columns = Column.of(connection, tables, setup);
-        makeIfMissing(tables.positions(), tables.createPositions());
-        this.position = readPosition();
-        this.write = connection.prepareStatement(statement());
     }
 
-    /** Connects, and makes the tables that are missing. */
+    /** Connects, and creates the tables that are missing. */
     public static PostgresTarget open(PostgresConfig config, TargetSetup setup) throws IOException {
-        Connection connection = PostgresConnections.open(config, setup);
+        Transactions database = new Transactions(config, setup);
         try {
-            return new PostgresTarget(connection, new PostgresTables(config), setup);
-        } catch (SQLException e) {
-            close(connection);
-            throw PostgresConnections.failure(config, setup, e);
+            return new PostgresTarget(database, config, setup);
         } catch (IOException | RuntimeException e) {
-            close(connection);
+            database.close();
             throw e;
         }
     }
 
-    /** Asks first: who may not make tables may not even try. */
-    private void makeIfMissing(String table, String create) throws SQLException {
-        try (PreparedStatement query =
-                        connection.prepareStatement("SELECT to_regclass(?) IS NULL");
-                Statement statement = connection.createStatement()) {
-            query.setString(1, table);
-            ResultSet missing = query.executeQuery();
-            if (missing.next() && missing.getBoolean(1)) {
-                statement.execute("SELECT pg_advisory_xact_lock(hashtext('carillon')); " + create);
-            }
+    /** Checks first, because even IF NOT EXISTS needs the CREATE privilege. */
+    private void createIfMissing(String table, String create) throws SQLException {
+        if (database.commit("SELECT 1 WHERE to_regclass(?) IS NOT NULL", table).isEmpty()) {
+            database.commit("SELECT pg_advisory_xact_lock(hashtext('carillon')); " + create);
         }
     }
 
@@ -84,36 +66,8 @@ public final class PostgresTarget implements SinkTarget {
             ON CONFLICT (queue) DO UPDATE SET sink = excluded.sink RETURNING next, checksum
             """
                         .formatted(tables.positions());
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            query.setString(1, setup.queueId());
-            query.setString(2, setup.sink());
-            ResultSet row = query.executeQuery();
-            row.next();
-            return new Position(row.getLong(1), row.getLong(2));
-        }
-    }
-
-    private String statement() {
-        Function<Column, String> name = column -> PostgresTables.quoted(column.name());
-        return """
-            WITH moved AS (
-              UPDATE %s SET next = ?, checksum = ? WHERE queue = ? AND next = ? AND checksum = ? RETURNING 1
-            ), added AS (
-              INSERT INTO %s (%s) SELECT %s FROM unnest(%s) AS batch (%s) WHERE EXISTS (SELECT FROM moved)
-            )
-            SELECT count(*) FROM moved
-            """
-                .formatted(
-                        tables.positions(),
-                        tables.messages(),
-                        listed(name),
-                        listed(column -> "batch." + name.apply(column) + "::" + column.type()),
-                        listed(column -> "?::" + column.parameterType() + "[]"),
-                        listed(name));
-    }
-
-    private String listed(Function<Column, String> word) {
-        return columns.stream().map(word).collect(Collectors.joining(", "));
+        List<String> row = database.commit(sql, setup.queueId(), setup.sink()).getFirst();
+        return new Position(Long.parseLong(row.get(0)), Long.parseLong(row.get(1)));
     }
 
     @Override
@@ -122,52 +76,71 @@ public final class PostgresTarget implements SinkTarget {
     }
 
     @Override
+    public boolean isTransactional() {
+        return true;
+    }
+
+    @Override
     public String write(List<SinkMessage> messages) throws RecordRefused, IOException {
-        Position next = messages.getLast().position();
-        try {
-            bind(messages, next);
-            try (ResultSet moved = write.executeQuery()) {
-                if (!moved.next() || moved.getLong(1) != 1) {
-                    throw new IOException(
-                            "another node has moved the position of this queue in "
-                                    + tables.positions());
-                }
-            }
-        } catch (SQLException e) {
-            if (ABOUT_A_ROW.matcher(String.valueOf(e.getSQLState())).matches()) {
-                throw new RecordRefused(TargetSetup.reason(e), null);
-            }
-            throw PostgresConnections.failure(tables.config(), setup, e);
-        }
-        position = next;
+        insert(messages, true);
+        position = messages.getLast().position();
         return "INSERT " + messages.size() + " into " + tables.config().table();
     }
 
-    private void bind(List<SinkMessage> messages, Position next)
-            throws SQLException, RecordRefused {
-        write.setLong(1, next.next());
-        write.setLong(2, next.checksum());
-        write.setString(3, setup.queueId());
-        write.setLong(4, position.next());
-        write.setLong(5, position.checksum());
-        for (int i = 0; i < columns.size(); i++) {
-            Column column = columns.get(i);
-            write.setArray(
-                    POSITION_PARAMETERS + 1 + i,
-                    connection.createArrayOf(column.parameterType(), column.values(messages)));
+    @Override
+    public void probe(SinkMessage message) throws RecordRefused, IOException {
+        insert(List.of(message), false);
+    }
+
+    /** Tries again whenever a failure turns out to follow a change of the table. */
+    private void insert(List<SinkMessage> messages, boolean commit)
+            throws RecordRefused, IOException {
+        while (true) {
+            try {
+                if (execute(messages, commit)) {
+                    return;
+                }
+                if (!reloadLayout()) {
+                    throw new IOException(
+                            "the position of this queue in "
+                                    + tables.positions()
+                                    + " has changed: another node wrote, or the database was restored");
+                }
+            } catch (RecordRefused e) {
+                if (messages.size() > 1 || !reloadLayout()) {
+                    throw e;
+                }
+            }
         }
+    }
+
+    private boolean execute(List<SinkMessage> messages, boolean commit)
+            throws RecordRefused, IOException {
+        Object[] parameters = insert.parameters(messages, setup.queueId(), position);
+        try {
+            List<List<String>> moved =
+                    commit
+                            ? database.commit(insert.sql(), parameters)
+                            : database.dryRun(insert.sql(), parameters);
+            return moved.getFirst().getFirst().equals("1");
+        } catch (SQLException e) {
+            throw errors.refusal(e, messages, insert.layout());
+        }
+    }
+
+    /** True if the table has changed. */
+    private boolean reloadLayout() throws IOException {
+        TableLayout before = insert.layout();
+        try {
+            insert = new BatchInsert(tables, TableLayout.load(database, tables, setup));
+        } catch (SQLException e) {
+            throw new IOException(errors.describe(e), e);
+        }
+        return !insert.layout().equals(before);
     }
 
     @Override
     public void close() {
-        close(connection);
-    }
-
-    private static void close(Connection connection) {
-        try {
-            connection.close();
-        } catch (SQLException e) {
-            // It is broken already.
-        }
+        database.close();
     }
 }

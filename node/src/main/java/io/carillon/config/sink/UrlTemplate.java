@@ -1,0 +1,95 @@
+package io.carillon.config.sink;
+
+import io.carillon.config.schema.InvalidValue;
+import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.schema.ValueType;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An HTTP URL with fields in its path and query. Scheme, host and port are fixed. Webhooks keep
+ * their secrets in the path or the query, so {@link #toString} shows neither.
+ *
+ * @param authority the host and the optional port, as written
+ * @param query with its question mark, or empty
+ */
+public record UrlTemplate(String scheme, String authority, Template path, Template query) {
+    static final String EXAMPLE = "https://example.org/mqtt";
+    static final ValueType<UrlTemplate> TYPE = new Type();
+
+    /** Unlike {@link URI#getHost}, this allows the underscores of Docker Compose names. */
+    private static final Pattern FORM =
+            Pattern.compile("(https?)://((?:[\\w.-]+|\\[[^]$]+])(?::\\d{1,5})?)(/[^?]*)?(\\?.*)?");
+
+    public boolean isSecure() {
+        return scheme.equals("https");
+    }
+
+    /** Without the brackets of an IPv6 address. */
+    public String host() {
+        return authority.replaceAll(":\\d+$|[\\[\\]]", "");
+    }
+
+    public int port() {
+        int colon = authority.lastIndexOf(':');
+        if (colon > authority.lastIndexOf(']')) {
+            return Integer.parseInt(authority.substring(colon + 1));
+        }
+        return isSecure() ? 443 : 80;
+    }
+
+    public String origin() {
+        return scheme + "://" + authority;
+    }
+
+    public boolean hasFields() {
+        return !path.fields().isEmpty() || !query.fields().isEmpty();
+    }
+
+    @Override
+    public String toString() {
+        String rest = path.source() + query.source();
+        return origin() + (rest.length() > 1 ? "/" + UrlSecrets.MASK : rest);
+    }
+
+    private static final class Type implements ValueType<UrlTemplate> {
+        private final TargetUrl syntax = new TargetUrl(List.of("https", "http"), EXAMPLE);
+
+        @Override
+        public UrlTemplate parse(String text) throws InvalidValue {
+            var _ = syntax.parse(String.join("0", Template.parse(text, "the URL").texts()));
+            Matcher parts = FORM.matcher(text);
+            if (!parts.matches()) {
+                throw new InvalidValue(
+                        "the URL needs one fixed host, and no user before it; fields belong in the path or query, the user in the sink's user");
+            }
+            UrlTemplate url =
+                    new UrlTemplate(
+                            parts.group(1),
+                            parts.group(2),
+                            Template.parse(Objects.toString(parts.group(3), ""), "the URL"),
+                            Template.parse(Objects.toString(parts.group(4), ""), "the URL"));
+            if (url.port() > 65_535) {
+                throw new InvalidValue("the URL has a port above 65535");
+            }
+            return url;
+        }
+
+        @Override
+        public String format(UrlTemplate url) {
+            return url.origin() + url.path().source() + url.query().source();
+        }
+
+        @Override
+        public String display(UrlTemplate url) {
+            return url.toString();
+        }
+
+        @Override
+        public List<String> takes() {
+            return syntax.takes();
+        }
+    }
+}

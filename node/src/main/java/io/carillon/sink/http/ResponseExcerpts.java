@@ -1,0 +1,55 @@
+package io.carillon.sink.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.sink.UrlTemplate;
+import java.net.URLDecoder;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Shortens response bodies for logs and the API, masking secrets that error pages echo. */
+final class ResponseExcerpts {
+    private static final int CHARACTERS_MAX = 300;
+
+    /** Masking shorter parts of a URL, such as "v1", would only garble the text. */
+    private static final int SECRET_LENGTH_MIN = 5;
+
+    private final List<String> secrets;
+
+    ResponseExcerpts(UrlTemplate url, Optional<String> password) {
+        Stream<String> parts =
+                Stream.concat(url.path().texts().stream(), url.query().texts().stream())
+                        .flatMap(
+                                text ->
+                                        Stream.concat(
+                                                Stream.of(text),
+                                                Pattern.compile("[/?&=;]").splitAsStream(text)))
+                        .flatMap(part -> Stream.of(part, decoded(part)))
+                        .filter(part -> part.length() >= SECRET_LENGTH_MIN);
+        secrets =
+                Stream.concat(parts, password.stream())
+                        .sorted(Comparator.comparingInt(String::length).reversed())
+                        .toList();
+    }
+
+    private static String decoded(String part) {
+        try {
+            return URLDecoder.decode(part, UTF_8);
+        } catch (IllegalArgumentException e) {
+            return part;
+        }
+    }
+
+    String of(String body) {
+        String text = body;
+        for (String secret : secrets) {
+            text = text.replace(secret, UrlSecrets.MASK);
+        }
+        return text.substring(0, Math.min(text.length(), CHARACTERS_MAX))
+                .replaceAll("[\\p{Cntrl}\\s]+", " ");
+    }
+}
