@@ -1,6 +1,8 @@
 <!-- Tests speak up only when something is wrong. -->
 <configuration>
   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+    <!-- Tests parse the standard output of child processes. -->
+    <target>System.err</target>
     <encoder>
       <pattern>%d{HH:mm:ss.SSS} %-5level %thread %logger{0} - %msg%n</pattern>
     </encoder>

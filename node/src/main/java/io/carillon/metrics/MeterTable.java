@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MeterTable<T> implements Table {
     private record Column<T>(
-            Metric.Kind kind, String name, Tags tags, String help, ToLongFunction<T> value) {}
+            Metric.Kind kind, String name, Tags tags, String help, ToDoubleFunction<T> value) {}
 
     private final String label;
     private final Supplier<Map<String, T>> source;
@@ -44,7 +45,19 @@ public final class MeterTable<T> implements Table {
 
     /** Adds a column. Before the table is shown. */
     public MeterTable<T> with(Metric.Kind kind, String name, String help, ToLongFunction<T> value) {
-        columns.add(new Column<>(kind, "carillon." + name, Tags.empty(), help, value));
+        columns.add(new Column<>(kind, "carillon." + name, Tags.empty(), help, value::applyAsLong));
+        return this;
+    }
+
+    /** Adds a gauge in seconds. */
+    public MeterTable<T> withSeconds(String name, String help, ToLongFunction<T> nanos) {
+        columns.add(
+                new Column<>(
+                        Metric.Kind.GAUGE,
+                        "carillon." + name,
+                        Tags.empty(),
+                        help,
+                        row -> nanos.applyAsLong(row) / 1e9));
         return this;
     }
 
@@ -57,7 +70,7 @@ public final class MeterTable<T> implements Table {
             String help,
             ToLongFunction<T> value) {
         Tags tags = Tags.of(otherLabel, otherValue);
-        columns.add(new Column<>(kind, "carillon." + name, tags, help, value));
+        columns.add(new Column<>(kind, "carillon." + name, tags, help, value::applyAsLong));
         return this;
     }
 
@@ -114,6 +127,6 @@ public final class MeterTable<T> implements Table {
 
     private double value(Column<T> column, String row) {
         @Nullable T read = latest.get(row);
-        return read == null ? 0 : column.value().applyAsLong(read);
+        return read == null ? 0 : column.value().applyAsDouble(read);
     }
 }

@@ -206,6 +206,9 @@ public final class Broker implements AutoCloseable {
                             Counters.tables(
                                     core.deliveryLoops(),
                                     core.shardMetrics(),
+                                    Stream.concat(
+                                            core.shardLoops().all().stream(),
+                                            deployment.loops().stream()),
                                     deployment::logStats,
                                     loops::delays))
                     .show(List.of(LoginMetrics.table(core.access().logins())))

@@ -2,8 +2,10 @@ package io.carillon.node;
 
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.config.MemoryBudget;
+import io.carillon.loop.Loop;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.DurationTable;
+import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
 import io.carillon.net.ConnectionFactory;
@@ -21,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Binds each metric of the node to its counter. */
 final class Counters {
@@ -103,10 +107,17 @@ final class Counters {
     static List<Table> tables(
             EventLoopDeliveries deliveryLoops,
             ShardMetrics shards,
+            Stream<? extends Loop> loops,
             Supplier<LogStats> log,
             Supplier<Map<String, List<Durations>>> loopDelays) {
         TrafficMetrics traffic = new TrafficMetrics(deliveryLoops);
+        Map<String, Loop> loopsByName = loops.collect(Collectors.toMap(Loop::name, loop -> loop));
         return List.of(
+                new MeterTable<>("loop", () -> loopsByName)
+                        .withSeconds(
+                                "loop.longest.task.seconds",
+                                "Longest task of a shard loop or the cluster loop in the last one to two minutes",
+                                Loop::longestTaskNanos),
                 traffic.packets(),
                 traffic.publishes(),
                 new DurationTable(

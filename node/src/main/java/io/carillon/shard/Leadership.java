@@ -17,6 +17,7 @@ import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.ReattachBarrier;
+import io.carillon.shard.lifecycle.SessionLoader;
 import io.carillon.shard.lifecycle.SessionRecovery;
 import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.queue.DeduplicationTable;
@@ -31,10 +32,10 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
-import io.carillon.shard.store.StateReader;
 import io.carillon.storage.StorageException;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +51,13 @@ final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
     private static final long TICK_MILLIS = 1_000;
 
+    /** Sessions and subscriptions that one task unloads. */
+    private static final int UNLOAD_SLICE = 512;
+
     private final ShardContext context;
     private final Journal journal;
     private final Sessions sessions;
+    private final SessionLoader loader;
     private final SessionRecovery recovery;
     private final ReattachBarrier reattachBarrier;
     private final Attachments attachments;
@@ -66,7 +71,9 @@ final class Leadership {
     private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
     private final DeferredPublications deferred;
 
-    /** Begins with what is stored. */
+    private @Nullable Iterator<Client> unloading;
+
+    /** Serves nothing until {@link #loadSlice} has loaded all that is stored. */
     Leadership(ShardContext context) {
         this.context = context;
         this.journal = context.journal();
@@ -79,12 +86,26 @@ final class Leadership {
         this.queueing = new QueueWriter(context, scheduler, deduplication);
         this.retaining = new RetainedStore(context, deduplication);
         this.deferred = new DeferredPublications(context, queueing::hasRoom);
+        this.loader = new SessionLoader(context, sessions);
+        this.recovery = new SessionRecovery(context, sessions, loader);
+        this.reattachBarrier = new ReattachBarrier(context, this::admit, this::reattachOver);
         retaining.restore();
-        this.recovery = new SessionRecovery(context, sessions);
-        recovery.restore(new StateReader(context.number(), context.store()));
-        attachments.lead(recovery.newestAttachment());
-        this.reattachBarrier = new ReattachBarrier(context, this::admit, attachments::reattachOver);
+    }
+
+    /** Loads the next stored sessions; returns true if more are left. */
+    boolean loadSlice() {
+        return loader.loadSlice();
+    }
+
+    /** All sessions are loaded: asks the nodes to announce their connections. */
+    void awaitReattach() {
+        attachments.lead(loader.newestAttachment());
         reattachBarrier.call();
+    }
+
+    private void reattachOver(boolean answered) {
+        attachments.reattachOver(answered);
+        recovery.reattachOver(answered);
     }
 
     /** Wills and expiries begin: all shards' subscriptions are in the trie by now. */
@@ -126,11 +147,19 @@ final class Leadership {
         attachments.forget(reason);
     }
 
-    /** Nobody finds here any more what another node leads by now. */
-    void forget() {
-        sessions.forget();
+    /** Removes the next sessions from the trie and the metrics; returns true if more are left. */
+    boolean unloadSlice() {
+        if (unloading == null) {
+            unloading = context.clients().values().iterator();
+        }
+        for (int work = 0; unloading.hasNext(); work += 1 + sessions.unload(unloading.next())) {
+            if (work >= UNLOAD_SLICE) {
+                return true;
+            }
+        }
         retaining.forget();
         queueRounds.forget();
+        return false;
     }
 
     /** The operators' side. */

@@ -1,15 +1,15 @@
 package io.carillon.shard;
 
 import io.carillon.cluster.Epoch;
+import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.KeyRange;
 import io.carillon.cluster.replication.ShardMachine;
-import io.carillon.loop.Loop;
+import io.carillon.loop.Slices;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
-import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.ShardStopped;
@@ -31,9 +31,20 @@ import org.slf4j.LoggerFactory;
 final class Shard implements ShardMachine<ShardRecord> {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
+    private static final int LOGGED_SESSIONS_MIN = 1_000;
+
     private final ShardSite site;
     private final StateWriter writer;
+    private final ShardInbox inbox;
     private @Nullable Leadership leadership;
+
+    /** One that is still loading its sessions; the inbox holds all requests meanwhile. */
+    private @Nullable Leadership loading;
+
+    /** A pause or failure that the log reported before the load ended. */
+    private @Nullable Consumer<Leadership> afterLoad;
+
+    private @Nullable RuntimeException loadFailure;
 
     /** One that is over; its sessions are in the trie until that knows them to be elsewhere. */
     private @Nullable Leadership leaving;
@@ -47,40 +58,114 @@ final class Shard implements ShardMachine<ShardRecord> {
     Shard(ShardSite site) {
         this.site = site;
         this.writer = new StateWriter(site.number());
+        this.inbox = new ShardInbox(site.loop(), site.number());
     }
 
-    Loop loop() {
-        return site.loop();
+    ShardInbox inbox() {
+        return inbox;
+    }
+
+    /**
+     * Opens the shard's log. If that makes this node the leader, completes after the load. Any
+     * thread.
+     */
+    CompletableFuture<Void> open() {
+        CompletableFuture<Void> opened = new CompletableFuture<>();
+        site.loop()
+                .execute(
+                        () -> {
+                            try {
+                                loadFailure = null;
+                                site.log().open(new ShardId(site.number()), site.loop(), this);
+                                inbox.execute(() -> complete(opened));
+                            } catch (RuntimeException e) {
+                                opened.completeExceptionally(e);
+                            }
+                        });
+        return opened;
+    }
+
+    private void complete(CompletableFuture<Void> opened) {
+        if (loadFailure == null) {
+            opened.complete(null);
+        } else {
+            opened.completeExceptionally(loadFailure);
+        }
     }
 
     // The log's side.
 
     @Override
     public void lead(Epoch epoch) {
-        if (leadership != null) {
-            follow("it is led anew");
+        if (leadership != null || loading != null) {
+            follow("a new term has begun");
         }
+        inbox.hold();
+        afterLoad = null;
         if (leaving == null) {
-            serve(epoch);
+            load(epoch);
         } else {
             next = epoch;
         }
     }
 
-    private void serve(Epoch epoch) {
-        RouteAnnouncer routeAnnouncer = site.routeAnnouncer();
-        routeAnnouncer.lead(site.number(), epoch);
+    private void load(Epoch epoch) {
         Leadership begins;
         try {
-            begins = new Leadership(site.context(epoch));
+            begins = new Leadership(site.context(epoch, inbox));
         } catch (RuntimeException e) {
-            routeAnnouncer.resign(site.number(), () -> {});
-            throw e;
+            loadFailed(e);
+            return;
         }
-        routeAnnouncer.restored(site.number());
-        leadership = begins;
+        loading = begins;
+        site.routeAnnouncer().lead(site.number(), epoch);
+        long startMillis = site.clock().millis();
+        Slices.run(
+                site.loop(),
+                "load of shard " + site.number(),
+                () -> begins.equals(loading) && loadSlice(begins, startMillis));
+    }
+
+    private boolean loadSlice(Leadership begins, long startMillis) {
+        try {
+            if (begins.loadSlice()) {
+                return true;
+            }
+        } catch (RuntimeException e) {
+            loadFailed(e);
+            return false;
+        }
+        long sessions = begins.size().sessions();
+        if (sessions >= LOGGED_SESSIONS_MIN) {
+            LOG.info(
+                    "shard {} loaded {} sessions in {} ms",
+                    site.number(),
+                    sessions,
+                    site.clock().millis() - startMillis);
+        }
+        serve(begins);
+        return false;
+    }
+
+    private void loadFailed(RuntimeException cause) {
+        LOG.error("shard {} can't be loaded; its data is left unchanged", site.number(), cause);
+        loadFailure = cause;
+        String reason = "its state can't be loaded: " + cause.getMessage();
+        follow(reason);
+        site.log().resign(new ShardId(site.number()), reason);
+    }
+
+    private void serve(Leadership loaded) {
+        loading = null;
+        leadership = loaded;
+        inbox.release();
+        loaded.awaitReattach();
+        site.routeAnnouncer().restored(site.number());
+        if (afterLoad != null) {
+            afterLoad.accept(loaded);
+        }
         if (begun) {
-            begins.begin();
+            loaded.begin();
         }
     }
 
@@ -97,6 +182,8 @@ final class Shard implements ShardMachine<ShardRecord> {
         LOG.error("shard {} stops serving durable state: {}", site.number(), reason);
         if (leadership != null) {
             leadership.stop(reason);
+        } else {
+            afterLoad = loaded -> loaded.stop(reason);
         }
     }
 
@@ -104,7 +191,9 @@ final class Shard implements ShardMachine<ShardRecord> {
     public void follow(String reason) {
         LOG.info("shard {} is no longer led here: {}", site.number(), reason);
         next = null;
-        Leadership ended = leadership;
+        Leadership ended = leadership == null ? loading : leadership;
+        loading = null;
+        inbox.release();
         leadership = null;
         if (ended != null) {
             ended.end(reason);
@@ -118,11 +207,14 @@ final class Shard implements ShardMachine<ShardRecord> {
     public void pause(String reason) {
         if (leadership != null) {
             leadership.pause(reason);
+        } else {
+            afterLoad = loaded -> loaded.pause(reason);
         }
     }
 
     @Override
     public void resume() {
+        afterLoad = null;
         if (leadership != null) {
             leadership.resume();
         }
@@ -130,13 +222,20 @@ final class Shard implements ShardMachine<ShardRecord> {
 
     /** No message passes the sessions by: the trie knows where they are by now. */
     private void leave(Leadership ended) {
-        ended.forget();
+        Slices.run(site.loop(), "unload of shard " + site.number(), () -> unloadSlice(ended));
+    }
+
+    private boolean unloadSlice(Leadership ended) {
+        if (ended.unloadSlice()) {
+            return true;
+        }
         leaving = null;
         Epoch epoch = next;
         next = null;
         if (epoch != null) {
-            serve(epoch);
+            load(epoch);
         }
+        return false;
     }
 
     @Override
@@ -187,26 +286,26 @@ final class Shard implements ShardMachine<ShardRecord> {
 
     /** Runs the first task on the shard's loop if this node leads, else the second. Any thread. */
     void post(Consumer<Leadership> ifLeader, Runnable otherwise) {
-        loop().execute(
-                        () -> {
-                            if (leadership != null) {
-                                ifLeader.accept(leadership);
-                            } else {
-                                otherwise.run();
-                            }
-                        });
+        inbox.execute(
+                () -> {
+                    if (leadership != null) {
+                        ifLeader.accept(leadership);
+                    } else {
+                        otherwise.run();
+                    }
+                });
     }
 
     /** Runs the task on the shard's loop if this node leads, else tells the receipt. Any thread. */
     void post(@Nullable Receipt receipt, Consumer<Leadership> ifLeader) {
-        loop().execute(
-                        () -> {
-                            if (leadership != null) {
-                                ifLeader.accept(leadership);
-                            } else if (receipt != null) {
-                                receipt.done(ReasonCode.USE_ANOTHER_SERVER);
-                            }
-                        });
+        inbox.execute(
+                () -> {
+                    if (leadership != null) {
+                        ifLeader.accept(leadership);
+                    } else if (receipt != null) {
+                        receipt.done(ReasonCode.USE_ANOTHER_SERVER);
+                    }
+                });
     }
 
     /**

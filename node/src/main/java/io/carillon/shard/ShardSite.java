@@ -21,7 +21,9 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
+import java.util.LinkedHashSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +55,7 @@ record ShardSite(
         ShardMetrics metrics) {
 
     /** What the parts of a leadership share, new for each. */
-    ShardContext context(Epoch epoch) {
+    ShardContext context(Epoch epoch, Executor inbox) {
         StoreView store = views.apply(number);
         Journal journal =
                 new Journal(
@@ -68,6 +70,7 @@ record ShardSite(
                 number,
                 deliveryLoop,
                 loop,
+                inbox,
                 clock,
                 journal,
                 store,
@@ -84,6 +87,7 @@ record ShardSite(
                 retained,
                 settings,
                 metrics,
-                new ConcurrentHashMap<>()); // operators go through it in parts
+                new ConcurrentHashMap<>(), // iterated in slices while it changes
+                new LinkedHashSet<>());
     }
 }

@@ -1,6 +1,5 @@
 package io.carillon.shard;
 
-import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.loop.Loop;
 import io.carillon.loop.TimeOfDay;
@@ -142,9 +141,7 @@ public final class Shards implements SessionOwner, RetainedSource {
      * @return completes once it is open, or with the cause why it can't be
      */
     public CompletableFuture<Void> open(int number) {
-        Shard shard = shards[number];
-        return CompletableFuture.runAsync(
-                () -> log.open(new ShardId(number), shard.loop(), shard), shard.loop());
+        return shards[number].open();
     }
 
     /** Runs the task once the shard has loaded its sessions, or is not led here. */
@@ -170,7 +167,7 @@ public final class Shards implements SessionOwner, RetainedSource {
     /** Starts wills and expiries; to be called once, when all is open and the router is there. */
     public void begin() {
         for (Shard shard : shards) {
-            shard.loop().execute(shard::begin);
+            shard.inbox().execute(shard::begin);
         }
     }
 
@@ -265,17 +262,21 @@ public final class Shards implements SessionOwner, RetainedSource {
      *     taken here and now; null if nobody waits
      */
     public void give(int number, ShardMessage shardMessage, @Nullable Receipt receipt) {
+        if (receipt == null && shards[number].inbox().isFull()) {
+            metrics.refused.increment();
+            return;
+        }
         shards[number].post(receipt, leader -> leader.take(shardMessage, receipt));
     }
 
     /** How much there is in a shard, if it is led here; nothing if not. */
     public CompletableFuture<ShardSize> size(int number) {
-        return CompletableFuture.supplyAsync(shards[number]::size, shards[number].loop());
+        return CompletableFuture.supplyAsync(shards[number]::size, shards[number].inbox());
     }
 
     /** Runs the task on the loop of a shard, behind all that it was given before. */
     public void runAfterQueued(int number, Runnable task) {
-        shards[number].loop().execute(task);
+        shards[number].inbox().execute(task);
     }
 
     /** Sets or clears the retained message of the publication's topic. */
@@ -318,7 +319,7 @@ public final class Shards implements SessionOwner, RetainedSource {
      */
     public void readLed(RetainedQuery query, Consumer<@Nullable RetainedPage> sink) {
         Shard shard = shards[query.shard()];
-        shard.loop().execute(() -> sink.accept(shard.read(query)));
+        shard.inbox().execute(() -> sink.accept(shard.read(query)));
     }
 
     @Override

@@ -71,6 +71,7 @@ final class MetricsPage {
                 Counters.tables(
                         deliveryLoops,
                         new ShardMetrics(),
+                        Stream.empty(),
                         () -> new LogStats(new Durations(), 0, 0),
                         loopDelays));
         tables.add(LoginMetrics.table(new LoginCounts()));

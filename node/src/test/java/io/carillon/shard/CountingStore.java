@@ -4,8 +4,10 @@ import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A store that counts what is read of each space: values got, and steps of cursors. */
@@ -13,8 +15,70 @@ final class CountingStore implements Store {
     private final Store store;
     private final Map<Space, Integer> reads = new HashMap<>();
 
+    private final Map<Space, TreeSet<byte[]>> deleted = new HashMap<>();
+
+    /** The most tombstones within the bounds of one cursor, as if nothing were ever compacted. */
+    int mostTombstones;
+
+    private final class Recording implements Batch {
+        final Batch batch = store.newBatch();
+
+        @Override
+        public void put(Space space, byte[] key, byte[] value) {
+            batch.put(space, key, value);
+        }
+
+        @Override
+        public void delete(Space space, byte[] key) {
+            tombstones(space).add(key);
+            batch.delete(space, key);
+        }
+
+        @Override
+        public void deleteOnce(Space space, byte[] key) {
+            tombstones(space).add(key);
+            batch.deleteOnce(space, key);
+        }
+
+        @Override
+        public void deleteRange(Space space, byte[] from, byte[] to) {
+            batch.deleteRange(space, from, to);
+        }
+
+        @Override
+        public boolean isEmpty() {
+            return batch.isEmpty();
+        }
+
+        @Override
+        public long sizeBytes() {
+            return batch.sizeBytes();
+        }
+
+        @Override
+        public void clear() {
+            batch.clear();
+        }
+
+        @Override
+        public void close() {
+            batch.close();
+        }
+    }
+
     CountingStore(Store store) {
         this.store = store;
+    }
+
+    /** Counts from zero on the reopened store, which still has the tombstones. */
+    CountingStore reopened(Store next) {
+        CountingStore counting = new CountingStore(next);
+        counting.deleted.putAll(deleted);
+        return counting;
+    }
+
+    private TreeSet<byte[]> tombstones(Space space) {
+        return deleted.computeIfAbsent(space, _ -> new TreeSet<>(Arrays::compareUnsigned));
     }
 
     int reads(Space space) {
@@ -33,6 +97,7 @@ final class CountingStore implements Store {
 
     @Override
     public Cursor cursor(Space space, byte[] from, byte[] to) {
+        mostTombstones = Math.max(mostTombstones, tombstones(space).subSet(from, to).size());
         Cursor cursor = store.cursor(space, from, to);
         return new Cursor() {
             @Override
@@ -78,12 +143,12 @@ final class CountingStore implements Store {
 
     @Override
     public Batch newBatch() {
-        return store.newBatch();
+        return new Recording();
     }
 
     @Override
     public void write(Batch batch) {
-        store.write(batch);
+        store.write(((Recording) batch).batch);
     }
 
     @Override

@@ -31,6 +31,8 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
     /** Why it takes nothing, or null: it may know that before the shard is told. */
     AppendRefused.@Nullable Reason refusal;
 
+    int resignations;
+
     FickleLog(ManualLoop loop, ManualLoop committer) {
         this.loop = loop;
         this.local =
@@ -62,6 +64,11 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
     @Override
     public void flush(ShardId shard) {
         local.flush(shard);
+    }
+
+    @Override
+    public void resign(ShardId shard, String reason) {
+        resignations++;
     }
 
     @Override

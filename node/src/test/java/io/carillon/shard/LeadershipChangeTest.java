@@ -30,6 +30,9 @@ import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Batch;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
 import io.carillon.topic.LoopTargets;
@@ -274,14 +277,81 @@ class LeadershipChangeTest {
         TestNode.TestReceipt stored = handOut();
         run();
         assertEquals(ReasonCode.USE_ANOTHER_SERVER, refused.outcome());
-        assertEquals(ReasonCode.USE_ANOTHER_SERVER, stored.outcome(), "the last has not left");
+        assertNull(stored.outcome(), "held until the former leadership is unloaded");
         others.answer();
-        run();
-        stored = handOut();
         run();
         assertEquals(ReasonCode.SUCCESS, stored.outcome());
         FakeChannel again = attach("anna");
         assertEquals(1, again.sent.size());
+    }
+
+    @Test
+    void aLargeShardIsLoadedAndUnloadedInSlicesWhileRequestsWait() {
+        enrollAndResign(3_000);
+        assertTrue(mostSubscriptionsChangedByOneTask() <= 512);
+        assertEquals(0, trie.subscriptionCount());
+        log.win();
+        TestNode.TestReceipt early = handOut();
+        assertTrue(mostSubscriptionsChangedByOneTask() <= 512);
+        run();
+        assertEquals(ReasonCode.SUCCESS, early.outcome());
+        assertEquals(3_000, metrics.queued.sum());
+    }
+
+    @Test
+    void aLoadThatIsInterruptedLeavesNothingBehind() {
+        enrollAndResign(1_500);
+        run();
+        told.clear();
+        log.win();
+        TestNode.TestReceipt early = handOut();
+        while (trie.subscriptionCount() == 0) {
+            assertTrue(loop.runOne());
+        }
+        log.lose();
+        run();
+        others.answer();
+        run();
+        assertEquals(List.of("lead", "resign"), told);
+        assertEquals(ReasonCode.USE_ANOTHER_SERVER, early.outcome());
+        assertEquals(0, trie.subscriptionCount());
+        assertEquals(0, metrics.sessions.get());
+        assertEquals(0, metrics.sessionBytes.get());
+    }
+
+    @Test
+    void aLeaderThatCannotLoadItsShardResigns() {
+        enrollAndResign(600);
+        run();
+        try (Batch batch = log.store.newBatch()) {
+            batch.put(Spaces.SESSIONS, Keys.of(1_000), new byte[] {99});
+            log.store.write(batch);
+        }
+        log.win();
+        TestNode.TestReceipt early = handOut();
+        run();
+        assertEquals(1, log.resignations);
+        assertEquals(ReasonCode.USE_ANOTHER_SERVER, early.outcome());
+    }
+
+    private void enrollAndResign(int devices) {
+        for (int i = 0; i < devices; i++) {
+            subscribe("d" + i, attach("d" + i), FILTER);
+        }
+        run();
+        log.lose();
+        run();
+        others.answer();
+    }
+
+    private long mostSubscriptionsChangedByOneTask() {
+        long most = 0;
+        for (long before = trie.subscriptionCount();
+                loop.runOne();
+                before = trie.subscriptionCount()) {
+            most = Math.max(most, Math.abs(trie.subscriptionCount() - before));
+        }
+        return most;
     }
 
     @Test

@@ -41,6 +41,11 @@ public interface ReplicatedLog<R> {
     void flush(ShardId shard);
 
     /**
+     * Steps down as leader, so that another replica can take over. Does nothing without replicas.
+     */
+    default void resign(ShardId shard, String reason) {}
+
+    /**
      * True while so much waits to become durable that whoever feeds the log should pause. Refusals
      * with {@link AppendRefused.Reason#BUSY} come much later. Any thread; never blocks.
      */

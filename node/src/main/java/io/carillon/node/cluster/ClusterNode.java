@@ -27,6 +27,7 @@ import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
+import io.carillon.loop.Loop;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
 import io.carillon.net.connection.RouteBarrier;
@@ -197,6 +198,11 @@ public final class ClusterNode implements Deployment {
     @Override
     public List<Table> tables() {
         return core.figures().tables();
+    }
+
+    @Override
+    public List<Loop> loops() {
+        return List.of(links.loop());
     }
 
     @Override

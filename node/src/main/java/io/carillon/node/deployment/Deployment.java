@@ -8,6 +8,7 @@ import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
+import io.carillon.loop.Loop;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
 import io.carillon.net.connection.RouteBarrier;
@@ -38,6 +39,11 @@ public interface Deployment extends AutoCloseable {
 
     /** The cluster's numbers of which there are several. */
     List<Table> tables();
+
+    /** Its own loops, for metrics. */
+    default List<Loop> loops() {
+        return List.of();
+    }
 
     /** Has all nodes know the same bans; before {@link #join}. */
     void share(Bans bans);

@@ -53,8 +53,9 @@ public final class ClusterSessions implements SessionOwner {
         this.localClients =
                 new LocalClients(peers, leaders, shards, loop, connectMillis, firstNumber);
         this.remoteClients = new RemoteClients(peers, shards, loop);
-        this.reattachRounds = new ReattachRounds(peers, leaders, localClients);
-        leaders.listen(localClients::leaderChanged);
+        this.reattachRounds = new ReattachRounds(peers, leaders, loop, localClients);
+        localClients.onAnnounced(reattachRounds::answer);
+        leaders.listen((shard, _) -> localClients.leaderChanged(shard));
         this.audit = new ReattachAudit(peers, leaders, shards, loop, localClients);
         leaders.listen((shard, _) -> reattachRounds.answer(shard));
         leaders.listen((shard, _) -> audit.doubt(shard));

@@ -23,6 +23,9 @@ final class Connection {
     /** Ends the asking for an answer to the attach. */
     Loop.@Nullable Timer patience;
 
+    /** Run once when the attach is accepted, rejected or given up. */
+    @Nullable Runnable onAnswer;
+
     @Nullable LeaderLink link;
 
     /** The number of the last link to another node that was lost, or 0. */
@@ -80,6 +83,11 @@ final class Connection {
         Loop.Timer timer = patience;
         if (timer != null) {
             timer.cancel();
+        }
+        Runnable answered = onAnswer;
+        onAnswer = null;
+        if (answered != null) {
+            answered.run();
         }
     }
 

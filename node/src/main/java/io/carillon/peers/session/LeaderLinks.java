@@ -7,10 +7,11 @@ import io.carillon.peers.ShardLeaders;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Attached;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.IntConsumer;
 
 /**
  * The links of this node's connections: each has one to whoever leads its shard, or waits for a
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class LeaderLinks {
     private static final long RETRY_MILLIS = 200;
 
+    /** Connections of one shard that one task announces. */
+    static final int SLICE_CONNECTIONS = 128;
+
     private final Peers peers;
     private final ShardLeaders leaders;
     private final Shards shards;
@@ -26,8 +30,13 @@ final class LeaderLinks {
     private final LocalLeaderLink.Listener listener;
     private final Connections connections;
 
-    /** Those without a link. */
-    private final Set<Connection> waiting = new LinkedHashSet<>();
+    /** The connections without a link, by shard. */
+    private final List<LinkedHashSet<Connection>> waiting = new ArrayList<>();
+
+    /** The shards whose next slice is scheduled. */
+    private final BitSet announcing = new BitSet();
+
+    private IntConsumer announced = _ -> {};
 
     private boolean retrying;
 
@@ -53,6 +62,22 @@ final class LeaderLinks {
         this.listener = listener;
         this.connections = connections;
         this.lastNumber = firstNumber;
+        for (int shard = 0; shard < leaders.count(); shard++) {
+            waiting.add(new LinkedHashSet<>());
+        }
+    }
+
+    void onAnnounced(IntConsumer listener) {
+        announced = listener;
+    }
+
+    /** Links a new connection; it does not overtake those that are being announced. */
+    void add(Connection connection) {
+        if (announcing.get(connection.shard())) {
+            await(connection);
+        } else {
+            seek(connection);
+        }
     }
 
     /** A number that no other connection or link of any start of this node has. */
@@ -71,7 +96,7 @@ final class LeaderLinks {
                 leader.equals(peers.self())
                         ? new LocalLeaderLink(leader, shards, connection, listener)
                         : new RemoteLeaderLink(peers, leader, connection, newNumber());
-        waiting.remove(connection);
+        waiting.get(connection.shard()).remove(connection);
         connections.bind(connection, link);
         boolean told = connection.isAttached() ? reattach(connection, link) : link.attach();
         if (!told) {
@@ -160,33 +185,45 @@ final class LeaderLinks {
     /** No leader has to hear of the connection any more. */
     void forget(Connection connection) {
         unbind(connection);
-        waiting.remove(connection);
+        waiting.get(connection.shard()).remove(connection);
         connections.remove(connection);
         connection.stopWaiting();
     }
 
     /** The connections of a shard go to its next leader, or wait for it. */
-    void leaderChanged(int shard, @Nullable NodeId leader) {
-        for (Connection connection : connections.ofShard(shard)) {
-            unbind(connection);
-            if (leader == null) {
-                await(connection);
-            } else {
-                seek(connection);
-            }
-        }
+    void leaderChanged(int shard) {
+        waiting.get(shard).clear(); // refilled in the order of their arrival
+        connections.ofShard(shard).forEach(this::lose);
+        announceAll(shard);
     }
 
-    /** Has all connections of a shard bound to its leader; false if one that is in could not be. */
+    /** Announces the waiting connections of a shard; false if some are left for later. */
     boolean announceAll(int shard) {
-        boolean all = true;
-        for (Connection connection : connections.ofShard(shard)) {
-            if (connection.link == null) {
-                seek(connection);
+        LinkedHashSet<Connection> unlinked = waiting.get(shard);
+        for (int count = 0; !unlinked.isEmpty() && !announcing.get(shard); count++) {
+            if (count == SLICE_CONNECTIONS) {
+                announcing.set(shard);
+                loop.executeYielding(
+                        () -> {
+                            announcing.clear(shard);
+                            resume(shard);
+                        });
+                break;
             }
-            all &= connection.link != null || !connection.isAttached();
+            Connection next = unlinked.getFirst();
+            seek(next);
+            if (next.link == null) { // no leader, or its link is full
+                unlinked.addFirst(next);
+                break;
+            }
         }
-        return all;
+        return unlinked.isEmpty();
+    }
+
+    private void resume(int shard) {
+        if (announceAll(shard)) {
+            announced.accept(shard);
+        }
     }
 
     void left(NodeId node) {
@@ -194,7 +231,7 @@ final class LeaderLinks {
     }
 
     private void await(Connection connection) {
-        waiting.add(connection);
+        waiting.get(connection.shard()).add(connection);
         if (!retrying) {
             retrying = true;
             loop.schedule(RETRY_MILLIS, this::retry);
@@ -203,6 +240,8 @@ final class LeaderLinks {
 
     private void retry() {
         retrying = false;
-        List.copyOf(waiting).forEach(this::seek);
+        for (int shard = 0; shard < waiting.size(); shard++) {
+            resume(shard);
+        }
     }
 }

@@ -20,18 +20,27 @@ import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of this node: what they say, and what leaders say to them. On the cluster loop.
  */
 final class LocalClients implements LocalLeaderLink.Listener {
+    /** Unanswered CONNECTs of this node, divided among the shards. */
+    private static final int CONNECTS_IN_FLIGHT = 128;
+
+    private static final int SHARD_CONNECTS_MIN = 4;
+
     private final Peers peers;
     private final Shards shards;
     private final Loop loop;
     private final long connectMillis;
     private final Connections connections;
     private final LeaderLinks links;
+    private final List<ConnectAdmission> admissions = new ArrayList<>();
 
     /**
      * @param firstNumber from where on connections and links are numbered; so far from that of any
@@ -50,16 +59,24 @@ final class LocalClients implements LocalLeaderLink.Listener {
         this.connectMillis = connectMillis;
         this.connections = new Connections(leaders.count());
         this.links = new LeaderLinks(peers, leaders, shards, loop, this, connections, firstNumber);
+        int window = Math.max(SHARD_CONNECTS_MIN, CONNECTS_IN_FLIGHT / leaders.count());
+        for (int shard = 0; shard < leaders.count(); shard++) {
+            // An admitted CONNECT has half its timeout left, so the work on it is not wasted.
+            admissions.add(new ConnectAdmission(loop, window, connectMillis / 2, this::admit));
+        }
     }
 
     // What connections say.
 
     void attach(AttachRequest request) {
         int shard = shards.number(request.clientId());
-        Connection connection = new Connection(request, links.newNumber(), shard);
+        admissions.get(shard).offer(new Connection(request, links.newNumber(), shard));
+    }
+
+    private void admit(Connection connection) {
         connections.add(connection);
         connection.patience = loop.schedule(connectMillis, () -> giveUp(connection));
-        links.seek(connection);
+        links.add(connection);
     }
 
     private void giveUp(Connection connection) {
@@ -212,8 +229,13 @@ final class LocalClients implements LocalLeaderLink.Listener {
         return links.announceAll(shard);
     }
 
-    void leaderChanged(int shard, @Nullable NodeId leader) {
-        links.leaderChanged(shard, leader);
+    /** The listener is told of each shard whose waiting connections have all been announced. */
+    void onAnnounced(IntConsumer listener) {
+        links.onAnnounced(listener);
+    }
+
+    void leaderChanged(int shard) {
+        links.leaderChanged(shard);
     }
 
     /** What that node led has to be found elsewhere, or has to hear of all connections again. */

@@ -1,6 +1,7 @@
 package io.carillon.peers.session;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.loop.Loop;
 import io.carillon.peers.Peers;
 import io.carillon.peers.SessionMessage.AllAnnounced;
 import io.carillon.peers.SessionMessage.ReattachCall;
@@ -9,6 +10,7 @@ import io.carillon.peers.ShardLeaders;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,7 +21,11 @@ import java.util.TreeMap;
  * loop. Bounded by the shards: of each the last call counts.
  */
 final class ReattachRounds {
+    /** A request or response may be lost with a link, and wills wait for the response. */
+    private static final long REPEAT_MILLIS = 1_000;
+
     private final Peers peers;
+    private final Loop loop;
     private final ShardLeaders leaders;
     private final LocalClients localClients;
 
@@ -33,7 +39,8 @@ final class ReattachRounds {
 
     private record Due(NodeId leader, long call) {}
 
-    ReattachRounds(Peers peers, ShardLeaders leaders, LocalClients localClients) {
+    ReattachRounds(Peers peers, ShardLeaders leaders, Loop loop, LocalClients localClients) {
+        this.loop = loop;
         this.peers = peers;
         this.leaders = leaders;
         this.localClients = localClients;
@@ -45,8 +52,26 @@ final class ReattachRounds {
         Set<NodeId> missing = new HashSet<>(others);
         missing.add(peers.self());
         asked.put(shard, new Asked(call.call(), missing, then));
-        others.forEach(each -> peers.tell(each, call)); // who can't be told does not answer
+        others.forEach(each -> peers.tell(each, call));
         received(peers.self(), call);
+        loop.schedule(REPEAT_MILLIS, () -> repeat(call));
+    }
+
+    private void repeat(ReattachCall call) {
+        Asked open = asked.get(call.shard());
+        if (open == null
+                || open.call() != call.call()
+                || !peers.self().equals(leaders.leader(call.shard()))) {
+            return;
+        }
+        for (NodeId node : List.copyOf(open.missing())) {
+            if (node.equals(peers.self())) {
+                received(node, call);
+            } else {
+                peers.tell(node, call);
+            }
+        }
+        loop.schedule(REPEAT_MILLIS, () -> repeat(call));
     }
 
     void received(NodeId from, ReattachRound message) {

@@ -10,6 +10,7 @@ import io.carillon.peers.SessionMessage.Command;
 import io.carillon.peers.SessionMessage.Detached;
 import io.carillon.peers.SessionMessage.Reattach;
 import io.carillon.peers.SessionMessage.Refused;
+import io.carillon.peers.session.VanishedConnections.AttachmentKey;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Flow;
@@ -37,6 +38,7 @@ final class RemoteClients {
     private final Peers peers;
     private final Shards shards;
     private final Loop loop;
+    private final VanishedConnections vanished;
     private final Map<NodeId, Map<Long, RemoteClientChannel>> byNode = new HashMap<>();
 
     /** Those whose node did not take what it was told, and does not know that yet. */
@@ -48,6 +50,7 @@ final class RemoteClients {
         this.peers = peers;
         this.shards = shards;
         this.loop = loop;
+        this.vanished = new VanishedConnections(shards, loop);
     }
 
     // What the node of a connection says.
@@ -96,6 +99,7 @@ final class RemoteClients {
     private void reattach(NodeId from, Reattach reattach) {
         RemoteClientChannel channel = add(from, reattach.connection(), reattach.clientId());
         channel.attachment = reattach.attachment();
+        vanished.reattached(AttachmentKey.of(channel));
         shards.reattach(
                 new ReattachRequest(
                         reattach.clientId(),
@@ -153,15 +157,8 @@ final class RemoteClients {
                 .forEach(each -> back.add(AttachmentKey.of(each)));
         for (RemoteClientChannel channel : lost) {
             if (channel.attachment != 0 && !back.contains(AttachmentKey.of(channel))) {
-                shards.execute(channel.clientId(), channel.attachment, new Detach(false, -1));
+                vanished.add(AttachmentKey.of(channel));
             }
-        }
-    }
-
-    /** A connection's identity at its shard, whatever number its node gives it. */
-    private record AttachmentKey(String clientId, long attachment) {
-        static AttachmentKey of(RemoteClientChannel channel) {
-            return new AttachmentKey(channel.clientId(), channel.attachment);
         }
     }
 

@@ -221,7 +221,7 @@ public final class Attachments {
     private void begin(AttachRequest request, boolean present, boolean durable, boolean stored) {
         Client client = shard.clients().computeIfAbsent(request.clientId(), Client::new);
         client.attachment = ++lastAttachment;
-        client.channel = request.channel();
+        connect(client, request.channel());
         sessions.own(client, request.principal());
         client.answered = false;
         if (durable) {
@@ -324,7 +324,7 @@ public final class Attachments {
         }
         lastAttachment = Math.max(lastAttachment, request.attachment());
         client.attachment = request.attachment();
-        client.channel = request.channel();
+        connect(client, request.channel());
         client.principal = request.principal();
         client.answered = true;
         DurableSession session = client.session;
@@ -372,10 +372,17 @@ public final class Attachments {
         }
     }
 
+    private void connect(Client client, ClientChannel channel) {
+        client.channel = channel;
+        shard.connected().add(client);
+    }
+
     private void disconnect(Client client) {
         client.channel = null;
+        shard.connected().remove(client);
         DurableSubscriber subscriber = client.subscriber;
         if (subscriber != null && subscriber.online()) {
+            subscriber.session().outbox().forgetReadAhead();
             online(subscriber, false);
             shard.metrics().sessionsOnline.decrementAndGet();
         }
@@ -392,7 +399,7 @@ public final class Attachments {
      * be let in have their answer first, if there will be one.
      */
     public void forget(String reason) {
-        for (Client client : shard.clients().values()) {
+        for (Client client : List.copyOf(shard.connected())) {
             if (client.answered || !shard.journal().leads()) {
                 sendAway(client, reason);
             }
@@ -412,7 +419,7 @@ public final class Attachments {
      * waits for an answer was refused already.
      */
     public void stop(String reason) {
-        for (Client client : List.copyOf(shard.clients().values())) {
+        for (Client client : List.copyOf(shard.connected())) {
             ClientChannel channel = client.channel;
             if (client.session != null && channel != null) {
                 disconnect(client);

@@ -1,153 +1,108 @@
 package io.carillon.shard.lifecycle;
 
-import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.SessionRow;
-import io.carillon.session.DurableSession;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
-import io.carillon.shard.store.StateReader;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
 
 /**
- * Restores the stored clients of a shard when a leadership begins: sessions go on, what is over
- * comes to its end, and connections may announce themselves before they are taken for broken.
+ * Finishes what a former leader or process left behind: expired sessions, due wills, and
+ * connections that are stored as live but that no node announces.
  */
 public final class SessionRecovery {
-    /** What can't begin, since another node may be about to lead, is tried again after this. */
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long RECHECK_MILLIS = 1_000;
 
     private final ShardContext shard;
     private final Sessions sessions;
+    private final SessionLoader loader;
 
-    /** Sessions and wills that have nothing to wait for. */
-    private final Deque<SessionRow> over = new ArrayDeque<>();
-
-    private long newestAttachment;
-
-    /** How often announcements were begun to be waited for. */
-    private int awaiting;
-
-    public SessionRecovery(ShardContext shard, Sessions sessions) {
-        this.shard = shard;
-        this.sessions = sessions;
-    }
-
-    /** Takes back what is stored. Sessions that are over stay outside: none can be resumed. */
-    public void restore(StateReader state) {
-        sessions.numberFrom(state.nextSession());
-        Map<Long, DurableSession> restored = new HashMap<>();
-        for (SessionRow row : state.sessions()) {
-            newestAttachment = Math.max(newestAttachment, row.attachment());
-            if (row.durable() && !row.isOver(shard.clock()::hasPassed)) {
-                restored.put(row.session(), sessions.host(client(row), row));
-            } else if (!row.durable() && row.live() && shard.settings().isClustered()) {
-                restoreWill(row);
-            } else if (!row.durable() && !row.hasWill()) {
-                sessions.remember(row);
-            } else {
-                over.add(row);
-            }
-        }
-        state.restore(restored);
-        for (Client client : shard.clients().values()) {
-            DurableSession session = client.session;
-            if (session != null) {
-                for (Subscription subscription : session.subscriptions().values()) {
-                    shard.trie().subscribe(client.requireSubscriber(), subscription);
-                }
-                shard.sessionQuota().count(client);
-            }
-        }
-    }
-
-    private Client client(SessionRow row) {
-        Client client = shard.clients().computeIfAbsent(row.clientId(), Client::new);
-        SessionRow will = client.willRow;
-        if (will != null) {
-            client.willRow = null;
-            over.add(will);
-        }
-        client.principal = row.principal();
-        client.attachment = row.attachment();
-        return client;
-    }
-
-    /** The will of a connection that may be there still; one that is replaced is due. */
-    private void restoreWill(SessionRow row) {
-        Client known = shard.clients().get(row.clientId());
-        SessionRow newer = known == null ? null : known.row();
-        if (newer != null && (newer.durable() || newer.attachment() > row.attachment())) {
-            over.add(row);
-        } else {
-            client(row).willRow = row;
-        }
-    }
-
-    /** The highest number of an attachment that is stored. */
-    public long newestAttachment() {
-        return newestAttachment;
-    }
+    // Both count up, to cancel what an earlier wait or round has scheduled.
+    private int waits;
+    private int rounds;
 
     /**
-     * What is over comes to its end, older wills first; deadlines count again. Whoever was
-     * connected to a node that stopped is not, from now on; in a cluster, unless the connection
-     * announces itself in time. Of very many wills some are read when the others are out.
+     * Every node has reported all its connections, and rejected reattaches had time to be retried.
      */
+    private boolean allAnnounced;
+
+    /** The current sweep has skipped a connection whose node may still announce it. */
+    private boolean spared;
+
+    public SessionRecovery(ShardContext shard, Sessions sessions, SessionLoader loader) {
+        this.shard = shard;
+        this.sessions = sessions;
+        this.loader = loader;
+    }
+
+    /** Ends what is overdue, older wills first, then waits for connections to be announced. */
     public void begin() {
-        long willBytes = 0;
-        while (!over.isEmpty()) {
-            if (!shard.journal().isOpen()) {
-                shard.schedule(PAUSE_MILLIS, this::begin);
-                return;
-            }
-            if (willBytes > shard.settings().memoryBytesMax()) {
-                shard.onceStored(this::begin);
-                return;
-            }
-            SessionRow row = over.remove();
-            willBytes += row.willBytes();
-            sessions.finish(row);
-        }
-        sessions.awaitDeadlines();
-        awaitAnnouncements();
+        new Sweep<>(
+                        shard,
+                        "end of overdue sessions",
+                        loader.takeOverdue().iterator(),
+                        _ -> true,
+                        this::finish,
+                        this::awaitAnnouncements)
+                .run();
     }
 
-    /** From now on connections announce themselves, or are taken for broken later. */
+    private long finish(SessionRow row) {
+        sessions.finish(row);
+        return row.willBytes();
+    }
+
+    /** Whether all nodes have announced their connections. */
+    public void reattachOver(boolean answered) {
+        int round = ++rounds;
+        allAnnounced = false;
+        if (answered && shard.settings().isClustered()) {
+            shard.schedule(
+                    shard.settings().reattachMillis(), () -> allAnnounced |= round == rounds);
+        }
+    }
+
+    /** Starts the grace period for announcements; a standalone node needs none. */
     public void awaitAnnouncements() {
-        int begun = ++awaiting;
+        int wait = ++waits;
         if (shard.settings().isClustered()) {
-            shard.schedule(shard.settings().reattachMillis(), () -> endUnannounced(begun));
+            shard.schedule(shard.settings().reattachMillis(), () -> endUnannounced(wait));
         } else {
-            endUnannounced(begun);
+            endUnannounced(wait);
         }
     }
 
-    private void endUnannounced(int begun) {
-        endUnannounced(begun, List.copyOf(shard.clients().values()).iterator());
+    private void endUnannounced(int wait) {
+        if (wait != waits) {
+            return;
+        }
+        spared = false;
+        new Sweep<>(
+                        shard,
+                        "end of unannounced connections",
+                        shard.clients().values().iterator(),
+                        client -> wait == waits && hasVanished(client),
+                        this::disconnect,
+                        () -> {
+                            if (spared) {
+                                shard.schedule(RECHECK_MILLIS, () -> endUnannounced(wait));
+                            }
+                        })
+                .run();
     }
 
-    /** Rows that are live, of connections that are not there. */
-    private void endUnannounced(int begun, Iterator<Client> clients) {
-        if (begun != awaiting || !shard.journal().isOpen()) {
-            return; // on resuming they get their time again
+    /** Time alone proves nothing: the connection's node must have left, or finished reattaching. */
+    private boolean hasVanished(Client client) {
+        SessionRow row = client.row();
+        if (row == null || !row.live() || client.isConnected()) {
+            return false;
         }
-        long willBytes = 0;
-        while (clients.hasNext()) {
-            if (willBytes > shard.settings().memoryBytesMax()) {
-                shard.onceStored(() -> endUnannounced(begun, clients));
-                return;
-            }
-            Client client = clients.next();
-            SessionRow row = client.row();
-            if (row != null && row.live() && !client.isConnected()) {
-                willBytes += row.willBytes();
-                sessions.disconnected(client, false, -1);
-            }
-        }
+        boolean mayReattach = !allAnnounced && shard.routeAnnouncer().isThere(row.caller());
+        spared |= mayReattach;
+        return !mayReattach;
+    }
+
+    private long disconnect(Client client) {
+        long willBytes = Sessions.willBytes(client);
+        sessions.disconnected(client, false, -1);
+        return willBytes;
     }
 }

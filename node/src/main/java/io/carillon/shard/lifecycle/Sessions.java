@@ -21,6 +21,7 @@ import io.carillon.shard.will.Wills;
 import io.carillon.storage.StorageException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +49,8 @@ public final class Sessions {
 
     /** What the clock had skipped when sessions last followed it. */
     private long skippedMillis;
+
+    private boolean followingClock;
 
     /** Whether some whose deadline has come have their turn soon. */
     private boolean tendsMore;
@@ -138,8 +141,7 @@ public final class Sessions {
         shard.journal().append(new SessionSaved(row, true));
         Client client = shard.clients().computeIfAbsent(clientId, Client::new);
         own(client, owner);
-        host(client, row);
-        shard.sessionQuota().count(client);
+        restore(client, row);
         deadlines.set(clientId, shard.now() + IMPORT_MILLIS_MAX);
         return client;
     }
@@ -156,11 +158,13 @@ public final class Sessions {
         nextSession = first;
     }
 
-    /** What is stored of a session is its client's again, and everything else by now or soon. */
-    DurableSession host(Client client, SessionRow row) {
-        DurableSession session = restored(row);
-        host(client, session);
-        return session;
+    /** Gives a client its stored session. */
+    void restore(Client client, SessionRow row) {
+        host(client, restored(row));
+        shard.sessionQuota().count(client);
+        if (!row.live()) {
+            deadlines.set(client.id, deadline(row));
+        }
     }
 
     /** A stored session or will that nobody can come back to: its will goes out, the rest goes. */
@@ -184,30 +188,22 @@ public final class Sessions {
         wills.restore(row);
     }
 
-    /** Deadlines of those that are not connected count again. */
-    void awaitDeadlines() {
-        for (Client client : shard.clients().values()) {
-            SessionRow row = client.row();
-            if (row != null && !row.live()) {
-                deadlines.set(client.id, deadline(row));
-            }
+    /**
+     * Removes a session from the trie and the metrics, not from the store; returns its subscription
+     * count.
+     */
+    public int unload(Client client) {
+        DurableSession session = client.session;
+        if (session == null) {
+            return 0;
         }
-    }
-
-    /** Nobody finds these sessions here any more; nothing of what is stored changes. */
-    public void forget() {
-        for (Client client : shard.clients().values()) {
-            DurableSession session = client.session;
-            if (session == null) {
-                continue;
-            }
-            for (Subscription subscription : session.subscriptions().values()) {
-                shard.trie().unsubscribe(client.requireSubscriber(), subscription.filter());
-            }
-            client.requireSubscriber().leave();
-            shard.metrics().sessions.decrementAndGet();
-            shard.sessionQuota().forget(client);
+        for (Subscription subscription : session.subscriptions().values()) {
+            shard.trie().unsubscribe(client.requireSubscriber(), subscription.filter());
         }
+        client.requireSubscriber().leave();
+        shard.metrics().sessions.decrementAndGet();
+        shard.sessionQuota().forget(client);
+        return session.subscriptions().size();
     }
 
     /**
@@ -327,13 +323,15 @@ public final class Sessions {
         }
     }
 
-    /** Of very many wills that are due some are read when the others are out. */
+    /** Handles one slice of the due deadlines, and the next once that is durable. */
     private void tendDue() {
         tendsMore = false;
         long now = shard.clock().earliestMillis();
         long willBytes = 0;
-        while (willBytes <= shard.settings().memoryBytesMax()) {
-            if (!shard.journal().takesMore()) {
+        for (int i = 0;
+                i < Sweep.CHANGES_MAX && willBytes <= shard.settings().memoryBytesMax();
+                i++) {
+            if (followingClock || !shard.journal().takesMore()) {
                 return;
             }
             String id = deadlines.poll(now);
@@ -350,7 +348,7 @@ public final class Sessions {
         shard.onceStored(this::tendDue);
     }
 
-    private static long willBytes(Client client) {
+    static long willBytes(Client client) {
         SessionRow row = client.row();
         return row == null ? 0 : row.willBytes();
     }
@@ -368,28 +366,40 @@ public final class Sessions {
     /** Who had left before the clock skipped a time has that much longer. */
     private void followClock() {
         long by = shard.clock().skippedMillis() - skippedMillis;
-        if (by == 0 || !shard.journal().takesMore()) {
+        if (by == 0 || followingClock || !shard.journal().takesMore()) {
             return;
         }
         skippedMillis += by;
         if (by < SKIPPED_MILLIS_MIN) {
             return;
         }
-        for (Client client : shard.clients().values()) {
-            SessionRow row = client.row();
-            if (row != null
-                    && deadline(row) != Long.MAX_VALUE
-                    && row.detachedAtMillis() + by <= shard.now()) {
-                SessionRow later = row.detached(row.detachedAtMillis() + by, row.sentSeq());
-                if (client.session == null) {
-                    client.willRow = later;
-                } else {
-                    client.session.save(StoredWills.read(shard, later), false, effects(client));
-                    leaveWillToStore(client);
-                }
-                deadlines.set(client.id, deadline(later));
-            }
+        followingClock = true;
+        long beforeStep = shard.now() - by;
+        new Sweep<>(
+                        shard,
+                        "deadlines after a clock step",
+                        shard.clients().values().iterator(),
+                        client -> wentOfflineBy(client.row(), beforeStep),
+                        client -> postpone(client, by),
+                        () -> followingClock = false)
+                .run();
+    }
+
+    private static boolean wentOfflineBy(@Nullable SessionRow row, long millis) {
+        return row != null && deadline(row) != Long.MAX_VALUE && row.detachedAtMillis() <= millis;
+    }
+
+    private long postpone(Client client, long byMillis) {
+        SessionRow row = Objects.requireNonNull(client.row());
+        SessionRow later = row.detached(row.detachedAtMillis() + byMillis, row.sentSeq());
+        if (client.session == null) {
+            client.willRow = later;
+        } else {
+            client.session.save(StoredWills.read(shard, later), false, effects(client));
+            leaveWillToStore(client);
         }
+        deadlines.set(client.id, deadline(later));
+        return row.willBytes();
     }
 
     private static long deadline(SessionRow row) {
@@ -399,7 +409,8 @@ public final class Sessions {
     /** Nothing has before sessions have followed the clock. */
     private boolean hasPassed(long deadlineMillis) {
         return shard.clock().hasPassed(deadlineMillis)
-                && shard.clock().skippedMillis() == skippedMillis;
+                && shard.clock().skippedMillis() == skippedMillis
+                && !followingClock;
     }
 
     private void tend(Client client) {

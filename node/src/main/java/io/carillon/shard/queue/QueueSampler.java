@@ -8,7 +8,6 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.QueueMark;
 import io.carillon.shard.state.ShardContext;
 import java.util.Iterator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,7 @@ public final class QueueSampler {
     public void tick() {
         Iterator<Client> clients = round;
         if (clients == null) {
-            clients = List.copyOf(shard.clients().values()).iterator();
+            clients = shard.clients().values().iterator();
         }
         int reads = 0;
         for (int i = 0; i < LOOKS_PER_TICK && reads < READS_PER_TICK && clients.hasNext(); i++) {

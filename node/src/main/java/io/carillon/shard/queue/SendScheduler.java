@@ -9,6 +9,7 @@ import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.ShardStopped;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import org.slf4j.Logger;
@@ -19,6 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class SendScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    /** Further clients, as after a broadcast, are served in the next turns. */
+    private static final int TURN_CLIENTS_MAX = 512;
 
     private final ShardContext shard;
     private final LinkedHashSet<Client> due = new LinkedHashSet<>();
@@ -43,8 +47,13 @@ public final class SendScheduler {
     }
 
     private void run() {
-        List<Client> now = List.copyOf(due);
-        due.clear();
+        List<Client> now = new ArrayList<>();
+        while (now.size() < TURN_CLIENTS_MAX && !due.isEmpty()) {
+            now.add(due.removeFirst());
+        }
+        if (!due.isEmpty()) {
+            shard.loop().atTurnEnd(this::run);
+        }
         long nowMillis = shard.clock().earliestMillis();
         for (Client client : now) {
             DurableSession session = client.session;
@@ -78,7 +87,7 @@ public final class SendScheduler {
 
     /** Of all clients: those that read slowly keep what they have, and would leave no room. */
     private void forgetReadAhead() {
-        for (Client client : shard.clients().values()) {
+        for (Client client : shard.connected()) {
             DurableSession session = client.session;
             if (session != null) {
                 session.outbox().forgetReadAhead();

@@ -1,6 +1,7 @@
 package io.carillon.shard.state;
 
 import io.carillon.loop.Loop;
+import io.carillon.loop.NamedTask;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -22,6 +23,8 @@ import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,8 @@ import org.slf4j.LoggerFactory;
  * The dependencies that the parts of one leadership share. All of it belongs to the shard's loop.
  *
  * @param deliveryLoop the delivery loop of this shard's subscribers in the topic trie
+ * @param inbox runs tasks on the loop, in order with the shard's requests
+ * @param connected the clients that have a connection
  * @param ownRetained the retained messages of this shard
  * @param retained those of all shards
  */
@@ -39,6 +44,7 @@ public record ShardContext(
         int number,
         int deliveryLoop,
         Loop loop,
+        Executor inbox,
         TimeOfDay clock,
         Journal journal,
         StoreView store,
@@ -55,7 +61,8 @@ public record ShardContext(
         RetainedSource retained,
         ShardSettings settings,
         ShardMetrics metrics,
-        Map<String, Client> clients) {
+        Map<String, Client> clients,
+        Set<Client> connected) {
 
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
@@ -78,12 +85,12 @@ public record ShardContext(
 
     /** Runs the task on the shard's loop, if this leadership is not over by then. Any thread. */
     public void later(Runnable task) {
-        loop.execute(() -> whileLed(task));
+        inbox.execute(new WhileLed(this, task));
     }
 
     /** Runs the task after a while, if this leadership is not over by then. Any thread. */
     public void schedule(long millis, Runnable task) {
-        loop.schedule(millis, () -> whileLed(task));
+        loop.schedule(millis, new WhileLed(this, task));
     }
 
     /**
@@ -113,6 +120,18 @@ public record ShardContext(
                 return journal.leads();
             }
         };
+    }
+
+    private record WhileLed(ShardContext shard, Runnable task) implements NamedTask {
+        @Override
+        public void run() {
+            shard.whileLed(task);
+        }
+
+        @Override
+        public String name() {
+            return NamedTask.nameOf(task);
+        }
     }
 
     /** What the log does not take any more is for the next leader, which finds what is stored. */

@@ -1,5 +1,6 @@
 package io.carillon.shard.store;
 
+import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
@@ -7,15 +8,25 @@ import io.carillon.session.DurableSession;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.StoreView;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
-/** Reads what is stored of a shard when this node begins to lead it. Queues are not read. */
+/** Reads the sessions of a shard page by page, while nothing changes them. Queues are not read. */
 public final class StateReader {
+    private static final int PAGE_ROWS = 512;
+    private static final int PAGE_BYTES = 1 << 20;
+
+    /** Smaller, since completed QoS 2 exchanges leave tombstones between the rows. */
+    private static final int EXCHANGE_PAGE_ROWS = 32;
+
     private final int shard;
     private final StoreView store;
+
+    /** Where the next page of each space begins. */
+    private final Map<Space, byte[]> positions = new HashMap<>();
 
     public StateReader(int shard, StoreView store) {
         this.shard = shard;
@@ -28,48 +39,69 @@ public final class StateReader {
         return value == null ? Keys.number(shard, 1) : Rows.decodeNumber(value);
     }
 
-    /** The rows of all sessions; their wills stay in the store. */
-    public List<SessionRow> sessions() {
-        List<SessionRow> rows = new ArrayList<>();
-        scan(
+    /** Reads the next session rows, without their wills; returns true if more are left. */
+    public boolean sessions(Consumer<SessionRow> each) {
+        return page(
                 Spaces.SESSIONS,
+                PAGE_ROWS,
                 (key, value) ->
-                        rows.add(Rows.decodeSession(Keys.numberOf(key), value).leavingWill()));
-        return rows;
+                        each.accept(Rows.decodeSession(Keys.numberOf(key), value).leavingWill()));
     }
 
-    /** Gives sessions, by their numbers, their subscriptions and what they are receiving. */
-    public void restore(Map<Long, DurableSession> sessions) {
-        scan(
+    /**
+     * Reads the next subscriptions, each with its session's number; returns true if more are left.
+     */
+    public boolean subscriptions(ObjLongConsumer<Subscription> each) {
+        return page(
                 Spaces.SUBSCRIPTIONS,
-                (key, value) -> {
-                    DurableSession session = sessions.get(Keys.numberOf(key));
-                    if (session != null) {
-                        session.restore(Rows.decodeSubscription(Keys.filterOf(key), value));
-                    }
-                });
-        scan(
-                Spaces.INBOUND,
-                (key, value) -> {
-                    DurableSession session = sessions.get(Keys.numberOf(key));
-                    int packetId = Keys.packetIdOf(key);
-                    int refusedId = Keys.refusedPacketIdOf(key);
-                    if (session != null && refusedId != 0) {
-                        session.restore(refusedId, RefusalRow.decode(value));
-                    } else if (session != null && packetId == 0) {
-                        session.restore(Rows.decodeNumber(value));
-                    } else if (session != null) {
-                        session.restore(packetId, Rows.decodeInbound(value));
-                    }
-                });
+                PAGE_ROWS,
+                (key, value) ->
+                        each.accept(
+                                Rows.decodeSubscription(Keys.filterOf(key), value),
+                                Keys.numberOf(key)));
     }
 
-    private void scan(Space space, BiConsumer<byte[], byte[]> each) {
-        byte[] from = Keys.shard(shard);
+    /**
+     * Reads the next rows of inbound QoS 2 state; returns true if more are left.
+     *
+     * @param each gets what restores a row to its session, and the session's number
+     */
+    public boolean exchanges(ObjLongConsumer<Consumer<DurableSession>> each) {
+        return page(
+                Spaces.INBOUND,
+                EXCHANGE_PAGE_ROWS,
+                (key, value) ->
+                        each.accept(session -> restore(session, key, value), Keys.numberOf(key)));
+    }
+
+    private static void restore(DurableSession session, byte[] key, byte[] value) {
+        int packetId = Keys.packetIdOf(key);
+        int refusedId = Keys.refusedPacketIdOf(key);
+        if (refusedId != 0) {
+            session.restore(refusedId, RefusalRow.decode(value));
+        } else if (packetId == 0) {
+            session.restore(Rows.decodeNumber(value));
+        } else {
+            session.restore(packetId, Rows.decodeInbound(value));
+        }
+    }
+
+    private boolean page(Space space, int rowsMax, BiConsumer<byte[], byte[]> each) {
+        byte[] from = positions.getOrDefault(space, Keys.shard(shard));
         try (Cursor cursor = store.cursor(space, from, Keys.shard(shard + 1))) {
+            int rows = 0;
+            long bytes = 0;
             for (boolean more = cursor.seek(from); more; more = cursor.next()) {
-                each.accept(cursor.key(), cursor.value());
+                byte[] key = cursor.key();
+                if (rows++ == rowsMax || bytes >= PAGE_BYTES) {
+                    positions.put(space, key);
+                    return true;
+                }
+                byte[] value = cursor.value();
+                bytes += key.length + value.length;
+                each.accept(key, value);
             }
         }
+        return false;
     }
 }

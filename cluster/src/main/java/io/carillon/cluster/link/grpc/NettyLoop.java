@@ -34,6 +34,11 @@ final class NettyLoop implements Loop {
         schedule(0, task);
     }
 
+    /** Counts the handling of a socket event as a task. */
+    void finished(Object handler, long startNanos) {
+        times.finished(handler, startNanos);
+    }
+
     private Runnable timed(Runnable task) {
         return () -> {
             long start = System.nanoTime();

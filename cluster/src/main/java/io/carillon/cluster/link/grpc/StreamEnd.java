@@ -21,7 +21,12 @@ final class StreamEnd {
 
     void message(Frame frame) {
         loop.assertInside();
-        listener.received(((ReceivedFrame) frame).buffer());
+        long start = System.nanoTime();
+        PeerConnection.Listener receiver = listener;
+        receiver.received(((ReceivedFrame) frame).buffer());
+        if (loop instanceof NettyLoop netty) {
+            netty.finished(receiver, start);
+        }
     }
 
     void ready() {

@@ -232,6 +232,11 @@ public final class RaftLog<R> implements ReplicatedLog<R>, AutoCloseable {
         held.get(shard).current().flush();
     }
 
+    @Override
+    public void resign(ShardId shard, String reason) {
+        held.get(shard).current().resignSoon(reason);
+    }
+
     /**
      * The store as the leader of the shard reads it: with what it appended on top, though it is not
      * committed, from the end of the turn or {@link #flush} on. On the shard's loop, also what is

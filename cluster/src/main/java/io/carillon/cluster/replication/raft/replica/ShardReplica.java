@@ -276,6 +276,13 @@ public final class ShardReplica<R> {
         }
     }
 
+    /**
+     * Steps down in a task of its own, since the caller may be inside a callback of this replica.
+     */
+    public void resignSoon(String reason) {
+        loop.execute(() -> resign(reason));
+    }
+
     private void resign(String reason) {
         if (!stopped) {
             touched();

@@ -1,0 +1,68 @@
+package io.carillon.peers.session;
+
+import io.carillon.loop.Loop;
+import io.carillon.session.SessionCommand.Detach;
+import io.carillon.shard.Shards;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.SequencedSet;
+
+/**
+ * Ends the connections of departed nodes a few at a time, so that their wills don't delay the
+ * messages of connected clients. On the cluster loop. Bounded by those nodes' connections.
+ */
+final class VanishedConnections {
+    private static final int SLICE_CONNECTIONS = 16;
+
+    /** A connection's identity at its shard, whatever number its node gives it. */
+    record AttachmentKey(String clientId, long attachment) {
+        static AttachmentKey of(RemoteClientChannel channel) {
+            return new AttachmentKey(channel.clientId(), channel.attachment);
+        }
+    }
+
+    private final Shards shards;
+    private final Loop loop;
+
+    /** A shard is listed while its next slice is scheduled. */
+    private final Map<Integer, LinkedHashSet<AttachmentKey>> byShard = new HashMap<>();
+
+    VanishedConnections(Shards shards, Loop loop) {
+        this.shards = shards;
+        this.loop = loop;
+    }
+
+    void add(AttachmentKey connection) {
+        int shard = shards.number(connection.clientId());
+        LinkedHashSet<AttachmentKey> pending = byShard.get(shard);
+        if (pending == null) {
+            pending = new LinkedHashSet<>();
+            byShard.put(shard, pending);
+            pending.add(connection);
+            endSlice(shard, pending);
+        } else {
+            pending.add(connection);
+        }
+    }
+
+    /** The connection's node is back and has announced it again. */
+    void reattached(AttachmentKey connection) {
+        LinkedHashSet<AttachmentKey> pending = byShard.get(shards.number(connection.clientId()));
+        if (pending != null) {
+            pending.remove(connection);
+        }
+    }
+
+    private void endSlice(int shard, SequencedSet<AttachmentKey> pending) {
+        if (pending.isEmpty()) {
+            byShard.remove(shard);
+            return;
+        }
+        for (int i = 0; i < SLICE_CONNECTIONS && !pending.isEmpty(); i++) {
+            AttachmentKey next = pending.removeFirst();
+            shards.execute(next.clientId(), next.attachment(), new Detach(false, -1));
+        }
+        shards.runAfterQueued(shard, () -> loop.offer(() -> endSlice(shard, pending)));
+    }
+}

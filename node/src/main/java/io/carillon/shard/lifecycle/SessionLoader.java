@@ -1,0 +1,121 @@
+package io.carillon.shard.lifecycle;
+
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.record.SessionRow;
+import io.carillon.session.DurableSession;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.StateReader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Loads the stored sessions of a shard in slices when a leadership begins. Opens no queue. */
+public final class SessionLoader {
+    private final ShardContext shard;
+    private final Sessions sessions;
+
+    /** Each reads one page, and returns true if it has more. */
+    private final Deque<BooleanSupplier> phases = new ArrayDeque<>();
+
+    /** By session number; only during the load. */
+    private Map<Long, Client> loaded = new HashMap<>();
+
+    private List<SessionRow> over = new ArrayList<>();
+    private long newestAttachment;
+
+    public SessionLoader(ShardContext shard, Sessions sessions) {
+        this.shard = shard;
+        this.sessions = sessions;
+        StateReader state = new StateReader(shard.number(), shard.store());
+        sessions.numberFrom(state.nextSession());
+        phases.add(() -> state.sessions(this::restoreRow));
+        phases.add(() -> state.subscriptions(this::restoreSubscription));
+        phases.add(() -> state.exchanges(this::restoreTo));
+    }
+
+    /** Loads one page; returns true if more are left. */
+    public boolean loadSlice() {
+        if (!phases.element().getAsBoolean()) {
+            phases.remove();
+        }
+        if (phases.isEmpty()) {
+            loaded = Map.of();
+        }
+        return !phases.isEmpty();
+    }
+
+    /** The highest stored attachment number. */
+    public long newestAttachment() {
+        return newestAttachment;
+    }
+
+    /** Hands over the expired sessions and due wills, which no client can resume. */
+    List<SessionRow> takeOverdue() {
+        List<SessionRow> rows = over;
+        over = List.of();
+        return rows;
+    }
+
+    private void restoreRow(SessionRow row) {
+        newestAttachment = Math.max(newestAttachment, row.attachment());
+        if (row.durable() && !row.isOver(shard.clock()::hasPassed)) {
+            Client client = client(row);
+            sessions.restore(client, row);
+            loaded.put(row.session(), client);
+        } else if (!row.durable() && row.live() && shard.settings().isClustered()) {
+            restoreWill(row);
+        } else if (!row.durable() && !row.hasWill()) {
+            sessions.remember(row);
+        } else {
+            over.add(row);
+        }
+    }
+
+    private void restoreSubscription(Subscription subscription, long number) {
+        Client client = restoreTo(session -> session.restore(subscription), number);
+        if (client != null) {
+            shard.trie().subscribe(client.requireSubscriber(), subscription);
+        }
+    }
+
+    /** Returns the session's client, or null if the session has ended. */
+    private @Nullable Client restoreTo(Consumer<DurableSession> change, long number) {
+        Client client = loaded.get(number);
+        if (client == null || client.session == null || client.session.row().session() != number) {
+            return null;
+        }
+        change.accept(client.session);
+        shard.sessionQuota().count(client);
+        return client;
+    }
+
+    private Client client(SessionRow row) {
+        Client client = shard.clients().computeIfAbsent(row.clientId(), Client::new);
+        SessionRow will = client.willRow;
+        if (will != null) {
+            client.willRow = null;
+            over.add(will);
+        }
+        client.principal = row.principal();
+        client.attachment = row.attachment();
+        return client;
+    }
+
+    /** The will of a connection that may be there still; one that is replaced is due. */
+    private void restoreWill(SessionRow row) {
+        Client known = shard.clients().get(row.clientId());
+        SessionRow newer = known == null ? null : known.row();
+        if (newer != null && (newer.durable() || newer.attachment() > row.attachment())) {
+            over.add(row);
+        } else {
+            client(row).willRow = row;
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.carillon.peers.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.peers.session.TestConnection.Options;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Many connections of one node, to one shard whose leader changes. */
+class FleetFailoverTest {
+    private static final int DEVICES = 1_000;
+
+    private final TestCluster cluster = TestCluster.of(3, 1);
+    private final TestNode leader = cluster.nodes.get(0);
+    private final TestNode edge = cluster.nodes.get(1);
+    private final TestNode successor = cluster.nodes.get(2);
+
+    @AfterEach
+    void noTaskFailed() {
+        cluster.assertHealthy();
+    }
+
+    private List<TestConnection> connect(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(
+                        i ->
+                                TestConnection.ask(
+                                        edge, "d" + i, Options.DURABLE.will("w", "gone", 0)))
+                .toList();
+    }
+
+    @Test
+    void noWillIsPublishedWhileALiveNodeIsStillReattaching() {
+        List<TestConnection> fleet = failOverWhileTheEdgeIsStalled();
+        edge.refuses = false;
+        cluster.advanceMillis(3 * TestNode.REATTACH_MILLIS);
+        assertEquals(0, successor.metrics.wills.sum());
+        assertEquals(DEVICES, successor.metrics.sessionsOnline.get());
+        assertTrue(fleet.stream().allMatch(TestConnection::isIn));
+    }
+
+    @Test
+    void willsArePublishedIfTheNodeDiesBeforeItHasReattached() {
+        failOverWhileTheEdgeIsStalled();
+        cluster.kill(edge);
+        cluster.advanceMillis(1_000);
+        assertEquals(DEVICES, successor.metrics.wills.sum());
+    }
+
+    private List<TestConnection> failOverWhileTheEdgeIsStalled() {
+        List<TestConnection> fleet = connect(DEVICES);
+        cluster.run();
+        edge.refuses = true;
+        cluster.kill(leader);
+        cluster.elect(0, successor);
+        cluster.advanceMillis(6 * TestNode.REATTACH_MILLIS);
+        assertEquals(0, successor.metrics.wills.sum());
+        return fleet;
+    }
+
+    @Test
+    void connectionsReattachInSlices() {
+        connect(DEVICES);
+        cluster.run();
+        cluster.depose(0, 0);
+        cluster.elect(0, successor);
+        successor.shardLoop.runUntilIdle();
+        while (edge.cluster.runOne()) {
+            int sent = 0;
+            while (edge.deliver(successor)) {
+                sent++;
+            }
+            assertTrue(sent <= LeaderLinks.SLICE_CONNECTIONS, sent + " in one task");
+        }
+        cluster.run();
+        assertEquals(DEVICES, successor.metrics.sessionsOnline.get());
+    }
+
+    @Test
+    void aReconnectStormIsAdmittedAsFastAsTheShardCommits() {
+        List<TestConnection> fleet = connect(DEVICES);
+        cluster.runWithoutCommit();
+        assertEquals(128, leader.metrics.sessions.get());
+        cluster.run();
+        assertTrue(fleet.stream().allMatch(TestConnection::isIn));
+    }
+
+    @Test
+    void aConnectThatWaitsTooLongIsRejectedAsBusy() {
+        TestConnection last = connect(DEVICES).getLast();
+        cluster.runWithoutCommit();
+        cluster.clock.advanceMillis(TestNode.CONNECT_MILLIS);
+        cluster.runWithoutCommit();
+        assertEquals(ReasonCode.SERVER_BUSY, last.refused);
+    }
+}
