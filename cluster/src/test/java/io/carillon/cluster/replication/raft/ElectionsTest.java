@@ -57,6 +57,17 @@ class ElectionsTest {
     }
 
     @Test
+    void slowVotesCostOneTerm() {
+        TestGroup.Node first = settledLeader();
+        TestGroup.Node second = group.other(first);
+        int term = second.log.replicas().getFirst().term();
+        group.latencyMillis = 300;
+        first.log.transfer(TestGroup.SHARD, second.id);
+        assertSame(second, settledLeader());
+        assertEquals(term + 1, second.log.replicas().getFirst().term());
+    }
+
+    @Test
     void aSlowNodeLetsOthersWin() {
         TestGroup.Node slow = group.other(settledLeader());
         slow.log.avoidLeadership(true);

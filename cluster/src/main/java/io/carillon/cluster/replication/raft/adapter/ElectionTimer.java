@@ -27,6 +27,7 @@ public final class ElectionTimer {
     private long endMillis;
     private long askedMillis;
     private int rounds;
+    private boolean refused;
 
     public ElectionTimer(
             InstantSource clock,
@@ -91,6 +92,17 @@ public final class ElectionTimer {
         long now = clock.millis();
         rounds = now - askedMillis < 10 * timeoutMillis ? Math.min(rounds + 1, ROUNDS_MAX) : 0;
         askedMillis = now;
+        refused = false;
         return shortest + random.nextLong(shortest << rounds);
+    }
+
+    /** A voter has refused this candidate, so the vote may be split. */
+    void refused() {
+        refused = true;
+    }
+
+    /** True while the votes may just be slow: another term would make them worthless. */
+    boolean awaitsVotes() {
+        return !refused && clock.millis() - askedMillis < timeoutMillis;
     }
 }

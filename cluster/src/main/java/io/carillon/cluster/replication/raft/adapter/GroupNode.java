@@ -20,6 +20,7 @@ import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
+import io.microraft.model.message.VoteResponse;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -136,6 +137,8 @@ public final class GroupNode {
     public void handle(RaftMessage message) {
         if (message instanceof VoteRequest request) {
             electionTimer.requested(request);
+        } else if (message instanceof VoteResponse vote && !vote.isGranted()) {
+            electionTimer.refused();
         }
         executor.inline(() -> node.handle(message));
         if (adaptedTerm != term()) {

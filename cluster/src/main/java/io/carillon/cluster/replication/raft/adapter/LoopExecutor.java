@@ -88,11 +88,24 @@ public final class LoopExecutor implements RaftNodeExecutor {
             return;
         }
         long millis = Math.max(1, (long) (unit.toMillis(delay) / speed));
-        loop.schedule(
-                task instanceof LeaderElectionTimeoutTask
-                        ? electionTimer.votesMillis(millis)
-                        : millis,
-                () -> run(task));
+        if (task instanceof LeaderElectionTimeoutTask) {
+            scheduleNextTerm(task, electionTimer.votesMillis(millis));
+        } else {
+            loop.schedule(millis, () -> run(task));
+        }
+    }
+
+    private void scheduleNextTerm(Runnable task, long millis) {
+        Runnable due =
+                () -> {
+                    if (electionTimer.awaitsVotes()) {
+                        scheduleNextTerm(task, millis);
+                    } else {
+                        run(task);
+                    }
+                };
+        // Queued behind the votes that have arrived already.
+        loop.schedule(millis, () -> loop.executeUrgent(due));
     }
 
     /** What followers are to hear though there is no entry for them. */
