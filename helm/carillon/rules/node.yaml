@@ -116,8 +116,8 @@ groups:
           severity: warning
         annotations:
           summary: "A certificate of {{ $labels.node }} ends soon"
-          description: "The first certificate of a TLS listener ends in {{ $value | humanizeDuration }}; clients will refuse to connect then."
-          runbook: "Put the new certificate and key in place of the files that listeners.*.tls names."
+          description: "A certificate or CA expires in {{ $value | humanizeDuration }}; TLS handshakes that use it will then fail."
+          runbook: "carillon_tls_expiry_timestamp_seconds shows which one. Replace its files; the node reloads them."
 
       - alert: CarillonFault
         expr: increase(carillon_loop_failures_total[15m]) > 0

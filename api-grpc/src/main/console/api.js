@@ -105,7 +105,10 @@ export async function stream(name, request, signal, take) {
 async function post(name, request, signal) {
   const response = await fetch(`api/v1/${name}`, {
     method: 'POST',
-    headers: { 'content-type': 'application/json', ...(authorization && { authorization }) },
+    headers: {
+      'content-type': 'application/json',
+      ...(authorization ? { authorization } : { 'carillon-login-probe': '1' }),
+    },
     body: JSON.stringify(request ?? {}),
     signal,
   }).catch(() => undefined);

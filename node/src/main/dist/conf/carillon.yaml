@@ -535,6 +535,8 @@ admin:
   #tokens: admin-tokens
   # Roles of users of auth.passwords.file, who then log in with their passwords
   #users: ana=admin, ben=read
+  # Reverse proxies whose X-Forwarded-For header gives the client address for the audit log and rate limits
+  #trustedProxies: 10.0.0.0/24
   # Let other hosts call without TLS; for where something else encrypts
   #allowPlaintext: false
   http:

@@ -5,6 +5,7 @@ import Ajv from 'ajv/dist/2020.js';
 /** Requests that are answered with 200, by operation; any other gets an empty one. */
 const REQUESTS = {
   post_publish_topic: { topic: 'api/a', retain: true },
+  post_publish: { messages: [{ topic: 'api/b' }, { topic: 'api/#' }] },
   get_subscribe_filter: { filter: 'api/#' },
   get_retained_topic: { topic: 'api/a' },
   delete_retained_topic: { topic: 'api/a' },
@@ -26,6 +27,7 @@ const REQUESTS = {
   MessageService_ListReceivers: { topic: 'api/a' },
   MessageService_PurgeRetained: { filter: 'api/#' },
   MessageService_Publish: { topic: 'api/b' },
+  MessageService_PublishBatch: { messages: [{ topic: 'api/b' }] },
   MessageService_Subscribe: { filter: 'api/#' },
   DiagnosisService_Explain: { clientId: 'api-2', topic: 'api/a' },
   DiagnosisService_Trace: { clientId: 'api-2' },

@@ -112,6 +112,8 @@ public final class Answers {
             case READ_RETAINED ->
                     answer.setRetainedSlice(messages.read(question.getReadRetained())).build();
             case PUBLISH -> answer.setPublished(messages.publish(question.getPublish())).build();
+            case PUBLISH_BATCH ->
+                    answer.setPublishedBatch(messages.publish(question.getPublishBatch())).build();
             case FOLLOW_MESSAGE ->
                     answer.setMessagePath(diagnosis.follow(question.getFollowMessage())).build();
             case READ_TRACE -> answer.setTraced(diagnosis.read(question.getReadTrace())).build();

@@ -18,6 +18,9 @@ final class LineQueue extends AsyncAppender {
     private static final int LINES_MAX = 8_192;
     private static final int FLUSH_MILLIS_MAX = 1_000;
 
+    /** Lines that anyone can cause. They may fill only half of the queue. */
+    private static final String REFUSAL = "REFUSAL";
+
     private final LineBudget budget;
     private final LongAdder lost = new LongAdder();
 
@@ -42,7 +45,7 @@ final class LineQueue extends AsyncAppender {
         if (leftOut == LineBudget.REFUSED) {
             return;
         }
-        if (getRemainingCapacity() == 0) {
+        if (getRemainingCapacity() <= (isRefusal(event) ? LINES_MAX / 2 : 0)) {
             lost.increment();
             return;
         }
@@ -50,5 +53,10 @@ final class LineQueue extends AsyncAppender {
             line.addKeyValuePair(new KeyValuePair("leftOutBefore", leftOut));
         }
         super.append(event);
+    }
+
+    private static boolean isRefusal(ILoggingEvent event) {
+        return event.getMarkerList() != null
+                && event.getMarkerList().stream().anyMatch(each -> each.getName().equals(REFUSAL));
     }
 }

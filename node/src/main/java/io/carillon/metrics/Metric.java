@@ -38,7 +38,7 @@ public enum Metric {
     CERTIFICATE_EXPIRY(
             GAUGE,
             "certificate.expiry.timestamp.seconds",
-            "When the first certificate of a listener ends, in Unix time"),
+            "Earliest expiry of any certificate or CA that the node uses, in Unix time"),
 
     CLOCK_AHEAD(
             GAUGE,

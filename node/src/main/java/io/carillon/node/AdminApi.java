@@ -34,6 +34,7 @@ import io.carillon.config.Version;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.AdminConfig;
 import io.carillon.config.node.AdminHttpConfig;
+import io.carillon.config.node.AdminTlsConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.schema.BindAddress;
@@ -42,6 +43,7 @@ import io.carillon.net.ConnectionFactory;
 import io.carillon.net.listen.BoundListener;
 import io.carillon.net.listen.Listeners;
 import io.carillon.net.listen.limit.PortGuard;
+import io.carillon.node.certificate.NodeCertificates;
 import io.carillon.node.deployment.StartException;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
@@ -49,9 +51,11 @@ import io.carillon.shard.SinkQueues;
 import io.carillon.sink.SinkStatus;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Subscriber;
+import io.carillon.watch.Reloadable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,6 +79,7 @@ record AdminApi(
         LongAdder refusals,
         Map<String, BridgeState> bridges,
         Map<String, SinkStatus> sinks,
+        NodeCertificates certificates,
         Supplier<@Nullable Listeners> listeners) {
 
     /**
@@ -102,13 +107,33 @@ record AdminApi(
                         core.deliveryLoops().deliveryLoops().size());
         NodeControl control =
                 new NodeControl(name(), answers(history), core.deployment().others(), feeds);
-        AdminServer server = parts.add("admin API", serveGrpc(control));
+        AdminServer server = serveGrpc(control);
+        parts.add("admin API", new Running(server));
+        config.admin().tls().ifPresent(tls -> watch(tls, server));
         Optional<AdminHttpConfig> http = config.admin().http();
         return new Addresses(
                 server.address(),
                 http.isEmpty()
                         ? Optional.empty()
                         : Optional.of(parts.add("console", serveHttp(server, http.get())).url()));
+    }
+
+    private record Running(AdminServer server) implements Reloadable, AutoCloseable {
+        @Override
+        public void reload() {
+            server.reloadTokens();
+        }
+
+        @Override
+        public void close() {
+            server.close();
+        }
+    }
+
+    private void watch(AdminTlsConfig tls, AdminServer server) {
+        List<Path> files = new ArrayList<>(List.of(tls.certificate(), tls.privateKey()));
+        tls.clientCa().ifPresent(files::add);
+        certificates.watch("admin.tls", files, server::reloadCertificates);
     }
 
     private AdminServer serveGrpc(NodeControl control) throws StartException {
@@ -243,10 +268,7 @@ record AdminApi(
     }
 
     private List<ReloadedListener> reload() {
-        Listeners open = listeners.get();
-        return open == null
-                ? List.of()
-                : open.reloadCertificates().stream().map(this::describe).toList();
+        return certificates.reloadAll().stream().map(this::describe).toList();
     }
 
     private ReloadedListener describe(Listeners.Reloaded reloaded) {

@@ -4,6 +4,7 @@ import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.Role;
+import io.carillon.api.access.TrustedProxies;
 import io.carillon.api.http.HttpSettings;
 import io.carillon.api.server.AdminSettings;
 import io.carillon.api.v1.ClientLimits;
@@ -46,13 +47,18 @@ final class AdminSetup {
                 passwords
                         .filter(_ -> !admin.users().isEmpty())
                         .map(logins -> users(admin, logins.check(false)))
-                        .orElse(AdminUsers.NONE));
+                        .orElse(AdminUsers.NONE),
+                proxies(admin));
     }
 
     static HttpSettings http(CarillonConfig config, AdminHttpConfig http) {
         int bodyBytesMax = config.get(MqttKeys.MAX_PACKET_SIZE) / 3 * 4 + FIELDS_BYTES;
         return new HttpSettings(
-                http.bind().toSocketAddress(), !http.chosen(), bodyBytesMax, http.requestRate());
+                http.bind().toSocketAddress(),
+                !http.chosen(),
+                bodyBytesMax,
+                http.requestRate(),
+                proxies(config.admin()));
     }
 
     static ClientLimits clientLimits(CarillonConfig config) {
@@ -95,7 +101,14 @@ final class AdminSetup {
                                 Code.RESOURCE_EXHAUSTED,
                                 "too many passwords were tried; wait a minute, or use a token");
                     }
-                    return outcome instanceof AuthResult.Accepted;
+                    return outcome instanceof AuthResult.Accepted accepted
+                            ? Optional.of(() -> accepted.identity().proof().whyWithdrawn() == null)
+                            : Optional.empty();
                 });
+    }
+
+    private static TrustedProxies proxies(AdminConfig admin) {
+        return new TrustedProxies(
+                address -> admin.trustedProxies().stream().anyMatch(each -> each.has(address)));
     }
 }

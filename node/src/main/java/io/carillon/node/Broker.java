@@ -10,6 +10,7 @@ import io.carillon.config.EffectiveConfig;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
@@ -30,6 +31,8 @@ import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ListenCounts;
 import io.carillon.net.listen.channel.ListenException;
 import io.carillon.net.sn.SnCounts;
+import io.carillon.node.certificate.NodeCertificates;
+import io.carillon.node.certificate.OutboundCertificates;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
 import io.carillon.node.guard.HeapPressure;
@@ -216,6 +219,7 @@ public final class Broker implements AutoCloseable {
                     .show(sinks.isEmpty() ? List.of() : List.of(SinkMetrics.table(sinks)))
                     .show(deployment.tables());
         }
+        NodeCertificates certificates = watchCertificates(core);
         AtomicReference<@Nullable Listeners> opened = new AtomicReference<>();
         if (config.admin().enabled()) {
             AdminApi admin =
@@ -228,6 +232,7 @@ public final class Broker implements AutoCloseable {
                             listenCounts.refusals(),
                             bridges,
                             sinks,
+                            certificates,
                             opened::get);
             adminAddresses = Optional.of(admin.start(parts));
         }
@@ -270,7 +275,8 @@ public final class Broker implements AutoCloseable {
                                         sensorCounts),
                                 listenCounts));
         opened.set(open);
-        telemetry.ready(open);
+        certificates.include(open);
+        telemetry.ready(certificates::expiries);
         parts.add(
                 "readiness",
                 new ShutdownDelay(core.readiness(), config.get(NodeKeys.SHUTDOWN_DELAY)));
@@ -295,6 +301,25 @@ public final class Broker implements AutoCloseable {
         serving = deployment.serving().thenCompose(_ -> sinksReady.get());
         over = deployment.stopReason();
         return open;
+    }
+
+    private NodeCertificates watchCertificates(Core core) {
+        NodeCertificates all =
+                parts.add("certificates", new NodeCertificates(core.ioLoops().group()));
+        if (config.get(ClusterKeys.ENABLED) && config.clusterTls().isPresent()) {
+            PeerTlsConfig tls = config.clusterTls().get();
+            all.watch(
+                    "cluster.tls",
+                    List.of(tls.certificate(), tls.privateKey(), tls.authority()),
+                    core.deployment()::reloadCertificates);
+        }
+        new OutboundCertificates(all).watch(config);
+        return all;
+    }
+
+    /** Reloads credentials, ACLs and certificates. Blocks. */
+    synchronized void reload() {
+        parts.reload();
     }
 
     /** Where a listener accepts; with the port that the system chose if none was given. */

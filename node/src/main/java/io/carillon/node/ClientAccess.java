@@ -35,6 +35,7 @@ import io.carillon.config.node.MqttKeys;
 import io.carillon.node.deployment.StartException;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.watch.FileWatch;
+import io.carillon.watch.Reloadable;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Builds authentication and authorization from the configuration. */
-final class ClientAccess implements AutoCloseable {
+final class ClientAccess implements Reloadable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private static final long LOOK_MILLIS = 1_000;
@@ -250,6 +251,11 @@ final class ClientAccess implements AutoCloseable {
     /** The global ACL file and those of listeners. */
     List<AclFile> rules() {
         return rules.files();
+    }
+
+    @Override
+    public void reload() {
+        parts.reload();
     }
 
     @Override

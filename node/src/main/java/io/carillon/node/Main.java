@@ -36,6 +36,7 @@ public final class Main {
     public static void main(String[] arguments) {
         // Java remembers for ten seconds that a host is unknown, and name services start late.
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        ReloadSignal hangup = new ReloadSignal();
         ConfigReader reader = ConfigReader.ofProcess();
         switch (Startup.of(List.of(arguments), reader, System.out, System.err)) {
             case Startup.Exit(int status) -> System.exit(status);
@@ -52,7 +53,7 @@ public final class Main {
                 var _ = Logging.start(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.ERROR));
                 System.exit(FileCheck.run(config, System.out, System.err));
             }
-            case Startup.Run(EffectiveConfig effective) -> run(effective);
+            case Startup.Run(EffectiveConfig effective) -> run(effective, hangup);
             case Startup.Refused(String cause) -> {
                 Logging.start(new LogConfig(LogConfig.Format.JSON, LogConfig.Level.ERROR))
                         .process()
@@ -76,7 +77,7 @@ public final class Main {
         }
     }
 
-    private static void run(EffectiveConfig effective) {
+    private static void run(EffectiveConfig effective, ReloadSignal hangup) {
         CarillonConfig config = effective.config();
         // Netty reads it when it is first used. An option for Java wins.
         if (System.getProperty(BUFFERS_MAX) == null) {
@@ -110,6 +111,7 @@ public final class Main {
         try {
             Broker broker = Broker.start(effective, logging::lost);
             started.complete(broker);
+            hangup.deliverTo(broker::reload);
             broker.stopReason()
                     .thenAccept(
                             reason -> {

@@ -12,6 +12,7 @@ import io.carillon.auth.scram.ScramAuthenticator;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.node.deployment.StartException;
 import io.carillon.watch.FileWatch;
+import io.carillon.watch.Reloadable;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -26,7 +27,7 @@ record PasswordLogins(
         HashPool pool,
         FailedAttempts failures,
         LoginCounts counts)
-        implements AutoCloseable {
+        implements Reloadable, AutoCloseable {
     private static final long LOOK_MILLIS = 1_000;
 
     /**
@@ -69,6 +70,11 @@ record PasswordLogins(
         return List.of(
                 new ScramAuthenticator("SHA-256", file, failures, counts),
                 new ScramAuthenticator("SHA-512", file, failures, counts));
+    }
+
+    @Override
+    public void reload() {
+        watch.reload();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.carillon.node;
 
+import io.carillon.watch.Reloadable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
@@ -9,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * The started parts, to be closed last first: closed in the opposite order of its start. A part
  * that fails to close is logged and does not keep the others open. One thread at a time.
  */
-final class ShutdownStack implements AutoCloseable {
+final class ShutdownStack implements Reloadable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private record Part(String name, AutoCloseable closing) {}
@@ -32,6 +33,19 @@ final class ShutdownStack implements AutoCloseable {
                 LOG.debug("closed: {}", part.name());
             } catch (Exception e) {
                 LOG.error("{} did not close in good order", part.name(), e);
+            }
+        }
+    }
+
+    @Override
+    public void reload() {
+        for (Part part : parts.reversed()) {
+            if (part.closing() instanceof Reloadable files) {
+                try {
+                    files.reload();
+                } catch (RuntimeException e) {
+                    LOG.error("reloading {} failed", part.name(), e);
+                }
             }
         }
     }

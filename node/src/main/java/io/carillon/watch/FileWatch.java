@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * of every file system.
  */
 @AnyThread
-public final class FileWatch implements AutoCloseable {
+public final class FileWatch implements Reloadable, AutoCloseable {
     /** A file's attributes; null if it can't be seen. */
     private record Look(FileTime modified, long bytes, @Nullable Object fileKey) {}
 
@@ -76,6 +76,13 @@ public final class FileWatch implements AutoCloseable {
         } catch (IOException e) {
             return null;
         }
+    }
+
+    @Override
+    public synchronized void reload() {
+        known = looks();
+        last = known;
+        changed.run();
     }
 
     @Override

@@ -202,7 +202,8 @@ final class DefaultsTest {
                         Optional.empty(),
                         Map.of(),
                         Optional.empty(),
-                        Optional.of(new AdminHttpConfig(loopback(8480), false, 2_000))),
+                        Optional.of(new AdminHttpConfig(loopback(8480), false, 2_000)),
+                        List.of()),
                 config.admin());
         assertEquals(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.INFO), config.log());
         assertEquals(MemoryBudget.PLENTY, config.memory());

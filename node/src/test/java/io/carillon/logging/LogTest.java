@@ -18,10 +18,12 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
+import org.slf4j.MarkerFactory;
 import org.slf4j.event.KeyValuePair;
 
 /** Lines as they leave, and how many. */
@@ -201,6 +203,24 @@ final class LogTest {
         }
         queue.stop();
         assertEquals(30, written.size());
+    }
+
+    @Test
+    void refusalsAreNotRateLimitedButLeaveRoomForOtherLines() {
+        List<ILoggingEvent> written = Collections.synchronizedList(new ArrayList<>());
+        LineQueue queue = queue(new long[1], written);
+        LoggingEvent refusal = event("refused");
+        refusal.addMarker(MarkerFactory.getMarker("REFUSAL"));
+        synchronized (written) { // stalls the output
+            for (int i = 0; i < 20_000; i++) {
+                queue.doAppend(refusal);
+            }
+            queue.doAppend(event("important"));
+        }
+        queue.setMaxFlushTime(0);
+        queue.stop();
+        assertEquals(20_001, written.size() + queue.lost());
+        assertEquals("important", written.getLast().getMessage());
     }
 
     private LineQueue queue(long[] now, List<ILoggingEvent> written) {

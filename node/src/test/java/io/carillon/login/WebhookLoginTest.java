@@ -137,4 +137,26 @@ final class WebhookLoginTest {
                         () -> start("auth.http.headerFile=" + header).close());
         assertTrue(refused.getMessage().contains(header + " is not one line"), refused.toString());
     }
+
+    @Test
+    void aReplacedCaFileAppliesToTheNextConnection(@TempDir Path other) throws Exception {
+        new Authority(other);
+        Path ca = folder.resolve("accounts-ca.pem");
+        String right = Files.readString(ca);
+        Files.writeString(ca, Files.readString(other.resolve("accounts-ca.pem")));
+        try (Node node = start()) {
+            assertEquals(SERVER_UNAVAILABLE, connectAs(node, "ann", "\"right\""));
+            Files.writeString(ca, right);
+            assertEquals(SUCCESS, connectAs(node, "ann", "\"right\""));
+        }
+    }
+
+    @Test
+    void theServiceCertificateMustMatchItsHostName() throws Exception {
+        String url = Authority.url(accounts).replace("127.0.0.1", "localhost");
+        try (Node node = Node.start(folder, authority, "Webhook", url)) {
+            assertEquals(SERVER_UNAVAILABLE, connectAs(node, "ann", "\"right\""));
+            assertEquals(List.of(), questions);
+        }
+    }
 }

@@ -13,10 +13,12 @@ import io.carillon.metrics.Table;
 import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.node.cluster.ClusterMetrics;
 import io.carillon.node.telemetry.BridgeMetrics;
+import io.carillon.node.telemetry.CertificateMetrics;
 import io.carillon.node.telemetry.LoginMetrics;
 import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.timing.Durations;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -74,6 +76,7 @@ final class MetricsPage {
                         Stream.empty(),
                         () -> new LogStats(new Durations(), 0, 0),
                         loopDelays));
+        tables.add(CertificateMetrics.table(() -> Map.of(ANY, Instant.EPOCH)));
         tables.add(LoginMetrics.table(new LoginCounts()));
         tables.add(BridgeMetrics.table(Collections.singletonMap(ANY, null)));
         tables.add(SinkMetrics.table(Collections.singletonMap(ANY, null)));

@@ -191,7 +191,8 @@ public final class BrokerProcess implements AutoCloseable {
         signal("CONT");
     }
 
-    private void signal(String name) {
+    /** Sends a signal such as HUP. */
+    public void signal(String name) {
         // The shell's own: not every machine has the program.
         Commands.run("sh", "-c", "kill -" + name + " " + process.pid());
     }

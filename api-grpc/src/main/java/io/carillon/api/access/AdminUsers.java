@@ -7,6 +7,8 @@ import io.carillon.api.Refused;
 import java.net.SocketAddress;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Those who call with a user name and a password.
@@ -14,17 +16,19 @@ import java.util.Map;
  * @param roles by their names
  */
 public record AdminUsers(Map<String, Role> roles, PasswordCheck passwords) {
-    public static final AdminUsers NONE = new AdminUsers(Map.of(), (_, _, _) -> false);
+    public static final AdminUsers NONE = new AdminUsers(Map.of(), (_, _, _) -> Optional.empty());
 
     /** Knows the passwords, and holds off whoever guesses. May block. */
     @FunctionalInterface
     public interface PasswordCheck {
         /**
-         * Whether a password is right.
+         * Verifies a password.
          *
+         * @return empty if it is wrong; otherwise reports whether it is still the current password
          * @throws Refused if it is not looked at now
          */
-        boolean isRight(String user, byte[] password, SocketAddress from) throws Refused;
+        Optional<BooleanSupplier> verify(String user, byte[] password, SocketAddress from)
+                throws Refused;
     }
 
     public AdminUsers {
@@ -36,7 +40,7 @@ public record AdminUsers(Map<String, Role> roles, PasswordCheck passwords) {
      *
      * @param basic USER:PASSWORD in Base64
      */
-    Caller find(String basic, SocketAddress from) throws Refused {
+    Caller find(String basic, SocketAddress from, String address) throws Refused {
         String[] parts;
         try {
             parts = new String(Base64.getDecoder().decode(basic), UTF_8).split(":", 2);
@@ -44,14 +48,26 @@ public record AdminUsers(Map<String, Role> roles, PasswordCheck passwords) {
             parts = new String[0];
         }
         // The password first, so that the time tells nobody who has a role.
-        boolean right =
-                parts.length == 2 && passwords.isRight(parts[0], parts[1].getBytes(UTF_8), from);
-        Role role = right ? roles.get(parts[0]) : null;
+        Optional<BooleanSupplier> verified =
+                parts.length == 2
+                        ? passwords.verify(parts[0], parts[1].getBytes(UTF_8), from)
+                        : Optional.empty();
+        Role role = verified.isPresent() ? roles.get(parts[0]) : null;
         if (role == null) {
             throw new Refused(
                     Code.UNAUTHENTICATED,
                     "user name or password is wrong, or the user has no role in admin.users");
         }
-        return new Caller(parts[0], role, Login.text(from));
+        BooleanSupplier current = verified.orElseThrow();
+        return new Caller(
+                parts[0],
+                role,
+                address,
+                () -> {
+                    if (!current.getAsBoolean()) {
+                        throw Login.revoked("the user was removed or its password has changed");
+                    }
+                    return role;
+                });
     }
 }

@@ -2,6 +2,7 @@ package io.carillon.api.access;
 
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.pem.CaFile;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -10,6 +11,7 @@ import java.net.SocketAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,9 @@ public record Login(
         LocalToken local,
         Optional<TokenFile> tokens,
         Map<String, Role> certificates,
-        AdminUsers users) {
+        Optional<CaFile> clientCa,
+        AdminUsers users,
+        TrustedProxies proxies) {
     /**
      * Finds the user of this host whose program calls; given by callers that have no means to read
      * a token by themselves.
@@ -35,6 +39,14 @@ public record Login(
 
     public static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Marks a request without credentials that only asks how to authenticate. */
+    public static final Metadata.Key<String> PROBE =
+            Metadata.Key.of("carillon-login-probe", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Receives the caller, for a transport that may itself refuse the request afterwards. */
+    public static final Attributes.Key<Consumer<Caller>> ON_LOGIN =
+            Attributes.Key.create("on-login");
 
     private static final String SCHEME = "bearer ";
     private static final String BASIC = "basic ";
@@ -52,25 +64,32 @@ public record Login(
     public Caller find(Metadata headers, Attributes connection) throws Refused {
         SocketAddress remote = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
         boolean here = isThisHost(remote, headers);
-        String address = text(remote);
+        String address = proxies.describe(remote, headers);
         String authorization = headers.get(AUTHORIZATION);
         if (authorization == null) {
             return byCertificate(connection, address)
                     .or(() -> here ? asOwner(connection, address) : Optional.empty())
                     .orElseThrow(() -> refused("no token and no certificate with a role", here));
         }
-        if (remote != null && authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-            return users.find(authorization.substring(BASIC.length()).strip(), remote);
+        if (remote instanceof InetSocketAddress peer
+                && authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+            return users.find(
+                    authorization.substring(BASIC.length()).strip(),
+                    proxies.client(peer, headers),
+                    address);
         }
         if (!authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             throw refused("an authorization header that is not 'Bearer TOKEN'", here);
         }
         String token = authorization.substring(SCHEME.length()).strip();
         if (here && local.matches(token)) {
-            return new Caller("local", Role.ADMIN, address);
+            return new Caller("local", Role.ADMIN, address, () -> Role.ADMIN);
         }
         return tokens.flatMap(file -> file.find(token))
-                .map(holder -> new Caller(holder.name(), holder.role(), address))
+                .map(
+                        holder ->
+                                new Caller(
+                                        holder.name(), holder.role(), address, () -> roleOf(token)))
                 .orElseThrow(() -> refused("a token that this node does not know", here));
     }
 
@@ -89,18 +108,52 @@ public record Login(
     private Optional<Caller> asOwner(Attributes connection, String address) {
         Supplier<OptionalInt> peer = connection.get(PEER_USER);
         boolean onlyLocal = tokens.isEmpty() && certificates.isEmpty() && users.roles().isEmpty();
-        return onlyLocal && peer != null && peer.get().equals(OptionalInt.of(local.owner()))
-                ? Optional.of(new Caller("local", Role.ADMIN, address))
+        return onlyLocal
+                        && !proxies.contains(connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
+                        && peer != null
+                        && peer.get().equals(OptionalInt.of(local.owner()))
+                ? Optional.of(new Caller("local", Role.ADMIN, address, () -> Role.ADMIN))
                 : Optional.empty();
     }
 
     private Optional<Caller> byCertificate(Attributes connection, String address) {
         SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        return (session == null ? Optional.<String>empty() : Subject.commonName(session))
+        if (session == null) {
+            return Optional.empty();
+        }
+        return subject(session)
                 .flatMap(
                         name ->
                                 Optional.ofNullable(certificates.get(name))
-                                        .map(role -> new Caller(name, role, address)));
+                                        .map(
+                                                role ->
+                                                        new Caller(
+                                                                name,
+                                                                role,
+                                                                address,
+                                                                () -> roleOf(session))));
+    }
+
+    private Optional<String> subject(SSLSession session) {
+        return clientCa.filter(ca -> ca.trustsClient(session))
+                .flatMap(_ -> Subject.commonName(session));
+    }
+
+    private Role roleOf(SSLSession session) throws Refused {
+        return subject(session)
+                .map(certificates::get)
+                .orElseThrow(
+                        () -> revoked("the client certificate has expired or its CA was removed"));
+    }
+
+    private Role roleOf(String token) throws Refused {
+        return tokens.flatMap(file -> file.find(token))
+                .orElseThrow(() -> revoked("the token was revoked"))
+                .role();
+    }
+
+    static Refused revoked(String cause) {
+        return new Refused(Code.UNAUTHENTICATED, cause + "; call again with valid credentials");
     }
 
     private Refused refused(String shown, boolean here) {

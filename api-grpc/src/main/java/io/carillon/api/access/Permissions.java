@@ -81,6 +81,7 @@ public final class Permissions {
                 ClientServiceGrpc.getPurgeQueueMethod(),
                 MessageServiceGrpc.getPurgeRetainedMethod(),
                 MessageServiceGrpc.getPublishMethod(),
+                MessageServiceGrpc.getPublishBatchMethod(),
                 SinkServiceGrpc.getTestSinkMethod(),
                 MessageServiceGrpc.getSubscribeMethod(),
                 MaintenanceServiceGrpc.getBackupMethod(),

@@ -1,5 +1,6 @@
 package io.carillon.api.access;
 
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.naming.InvalidNameException;
@@ -18,8 +19,10 @@ final class Subject {
     static Optional<String> commonName(SSLSession session) {
         try {
             X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
-            if (hasEndedSince(session.getCreationTime(), certificate)) {
-                return Optional.empty();
+            for (Certificate each : session.getPeerCertificates()) {
+                if (hasEndedSince(session.getCreationTime(), (X509Certificate) each)) {
+                    return Optional.empty();
+                }
             }
             return new LdapName(certificate.getSubjectX500Principal().getName())
                     .getRdns().reversed().stream()

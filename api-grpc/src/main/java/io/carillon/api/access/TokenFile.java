@@ -6,6 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -14,9 +15,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +36,13 @@ public final class TokenFile {
     /** The holder of a token. */
     record Holder(String name, Role role) {}
 
-    private record Read(FileTime changed, Map<String, Holder> holders) {}
+    /** The time alone misses two writes in one clock tick, and files that preserve it. */
+    private record Version(FileTime modified, long bytes, @Nullable Object fileKey) {}
+
+    private record Read(@Nullable Version version, Map<String, Holder> holders) {}
 
     private final Path file;
-    private volatile Read latest;
+    private Read latest;
 
     /**
      * Reads the file.
@@ -62,32 +68,40 @@ public final class TokenFile {
         }
     }
 
-    private Map<String, Holder> current() {
-        Read known = latest;
-        FileTime changed;
-        try {
-            changed = Files.getLastModifiedTime(file);
-            if (changed.equals(known.changed())) {
-                return known.holders();
-            }
-        } catch (IOException e) {
-            LOG.warn("the tokens last read stay valid: {} can't be read: {}", file, e.toString());
-            return known.holders();
-        }
-        try {
-            latest = read(file);
-            LOG.info("{} has changed: {} tokens", file, latest.holders().size());
-        } catch (IOException e) {
-            latest = new Read(changed, known.holders()); // says it once
-            LOG.error("the tokens last read stay valid: {}", e.getMessage());
+    private synchronized Map<String, Holder> current() {
+        if (!Objects.equals(version(file), latest.version())) {
+            reload();
         }
         return latest.holders();
     }
 
-    private static Read read(Path file) throws IOException {
-        FileTime changed = Files.getLastModifiedTime(file);
+    /** Reads the file, changed or not. If it is invalid, the previous tokens stay valid. */
+    public synchronized void reload() {
+        Version version = version(file);
         try {
-            return new Read(changed, parse(file, TextFile.read(file).lines().toList()));
+            latest = read(file);
+            LOG.info("reloaded {}: {} tokens", file, latest.holders().size());
+        } catch (IOException e) {
+            latest = new Read(version, latest.holders()); // logs the error once
+            LOG.error(
+                    "cannot reload admin.tokens, so the previous tokens stay valid: {}",
+                    e.toString());
+        }
+    }
+
+    private static @Nullable Version version(Path file) {
+        try {
+            BasicFileAttributes seen = Files.readAttributes(file, BasicFileAttributes.class);
+            return new Version(seen.lastModifiedTime(), seen.size(), seen.fileKey());
+        } catch (IOException _) {
+            return null;
+        }
+    }
+
+    private static Read read(Path file) throws IOException {
+        Version version = version(file);
+        try {
+            return new Read(version, parse(file, TextFile.read(file).lines().toList()));
         } catch (CharacterCodingException e) {
             throw new IOException(file + " " + e.getMessage(), e);
         }

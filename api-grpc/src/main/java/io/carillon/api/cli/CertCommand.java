@@ -11,14 +11,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Certificates of listeners. */
-@Command(name = "cert", description = "Certificates of the listeners.")
+/** TLS certificates. */
+@Command(name = "cert", description = "Certificates of listeners, cluster links and the admin API.")
 final class CertCommand {
     private static final int FAILED = 1;
 
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Has nodes read their certificates anew; open connections stay.")
+    @Command(description = "Reloads all certificates; connections stay open.")
     int reload(
             @Option(
                             names = "--node",

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.v1.ListRetainedResponse;
+import io.carillon.api.v1.PublishBatchResponse;
 import io.grpc.Status;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -106,8 +107,9 @@ final class Answers {
     }
 
     private static FullHttpResponse json(Message answer) throws IOException {
+        boolean partial = answer instanceof PublishBatchResponse batch && batch.getFailed() > 0;
         return Responses.of(
-                HttpResponseStatus.OK,
+                partial ? HttpResponseStatus.MULTI_STATUS : HttpResponseStatus.OK,
                 Responses.JSON,
                 (PRINTER.print(answer) + "\n").getBytes(UTF_8));
     }

@@ -2,11 +2,13 @@ package io.carillon.api.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.carillon.api.access.Caller;
 import io.carillon.api.http.HttpConnection.Chunk;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -15,6 +17,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** One request and its answer. Blocks; on the thread of its connection. */
 final class Exchange {
@@ -27,6 +30,7 @@ final class Exchange {
     private final HttpRequest request;
     private boolean bodyRead;
     private boolean keepAlive;
+    private @Nullable Caller caller;
 
     Exchange(HttpConnection connection, HttpRequest request) {
         this.connection = connection;
@@ -42,8 +46,22 @@ final class Exchange {
         return request;
     }
 
+    void authenticated(Caller caller) {
+        this.caller = caller;
+    }
+
+    @Nullable Caller caller() {
+        return caller;
+    }
+
     /** The most that the body can have, if it keeps to the limit. */
     int bodyBytes(int max) throws Problem {
+        String coding =
+                String.join(",", request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
+        if (!coding.isEmpty() && !coding.equalsIgnoreCase("chunked")) {
+            keepAlive = false;
+            throw Problem.invalid("unsupported Transfer-Encoding; use chunked or Content-Length");
+        }
         long length =
                 HttpUtil.isTransferEncodingChunked(request)
                         ? max

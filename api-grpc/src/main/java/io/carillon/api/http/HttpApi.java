@@ -2,6 +2,7 @@ package io.carillon.api.http;
 
 import io.carillon.api.access.ForwardingHeaders;
 import io.carillon.api.access.Login;
+import io.carillon.api.access.TrustedProxies;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -14,7 +15,9 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +43,14 @@ final class HttpApi {
     private final int bodyBytesMax;
     private final Semaphore bodies;
     private final RequestRate rate;
+    private final TrustedProxies proxies;
     private final Map<String, ServerMethodDefinition<?, ?>> calls = new HashMap<>();
     private final List<Route> routes;
 
     HttpApi(HttpSettings settings, List<ServerServiceDefinition> services) {
         this.bodyBytesMax = settings.bodyBytesMax();
         this.bodies = new Semaphore(Math.max(BODIES_BYTES, bodyBytesMax));
+        this.proxies = settings.proxies();
         this.rate = new RequestRate(settings.requestRate());
         for (ServerServiceDefinition service : services) {
             for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
@@ -60,8 +65,10 @@ final class HttpApi {
 
     void serve(Exchange exchange) throws IOException {
         HttpRequest request = exchange.request();
+        InetSocketAddress peer = exchange.connection().remote();
+        Metadata credentials = credentials(request.headers());
         try {
-            rate.count(exchange.connection().remote().getAddress(), System.nanoTime());
+            rate.count(proxies.client(peer, credentials).getAddress(), System.nanoTime());
             Url url = Url.of(request.uri());
             Optional<Route> route = route(request.method(), url.path());
             if (route.isEmpty()) {
@@ -69,8 +76,14 @@ final class HttpApi {
                 return;
             }
             Origins.check(request.headers());
-            call(route.get(), url, exchange);
+            call(route.get(), url, credentials, exchange);
         } catch (Problem e) {
+            if (request.uri().startsWith(Route.PREFIX)) {
+                e.audit(
+                        request.method() + " " + request.uri().split("\\?", 2)[0],
+                        exchange.caller(),
+                        proxies.describe(peer, credentials));
+            }
             exchange.answer(e.response());
         }
     }
@@ -96,6 +109,9 @@ final class HttpApi {
             throws IOException, Problem {
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
+        if (reads && HttpUtil.getContentLength(request, 0L) > 0) {
+            throw Problem.invalid("this route takes no body; leave it out");
+        }
         Optional<FullHttpResponse> file =
                 reads ? ConsoleFiles.find(path, request.headers()) : Optional.empty();
         return file.orElseThrow(
@@ -109,10 +125,11 @@ final class HttpApi {
                                         + "; /api/v1/openapi.json lists all routes"));
     }
 
-    private void call(Route route, Url url, Exchange exchange) throws IOException, Problem {
+    private void call(Route route, Url url, Metadata credentials, Exchange exchange)
+            throws IOException, Problem {
         ServerMethodDefinition<?, ?> method = Objects.requireNonNull(calls.get(route.call()));
         HttpHeaders headers = exchange.request().headers();
-        try (LocalCall call = LocalCall.begin(method, credentials(headers), attributes(exchange))) {
+        try (LocalCall call = LocalCall.begin(method, credentials, attributes(exchange))) {
             int bytes = exchange.bodyBytes(bodyBytesMax);
             if (!bodies.tryAcquire(bytes)) {
                 throw new Problem(
@@ -126,7 +143,11 @@ final class HttpApi {
             } finally {
                 bodies.release(bytes);
             }
-            Answers.write(route, call, exchange);
+            try {
+                Answers.write(route, call, exchange);
+            } catch (Problem e) {
+                exchange.answer(e.response()); // the service has audited the call
+            }
         }
     }
 
@@ -136,6 +157,9 @@ final class HttpApi {
         String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
         if (authorization != null) {
             metadata.put(Login.AUTHORIZATION, authorization);
+        }
+        for (Metadata.Key<String> key : List.of(TrustedProxies.FORWARDED_FOR, Login.PROBE)) {
+            headers.getAll(key.name()).forEach(value -> metadata.put(key, value));
         }
         if (ForwardingHeaders.find(headers.names()) != null) {
             metadata.put(
@@ -147,7 +171,9 @@ final class HttpApi {
     private static Attributes attributes(Exchange exchange) {
         HttpConnection connection = exchange.connection();
         Attributes.Builder attributes =
-                Attributes.newBuilder().set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.remote());
+                Attributes.newBuilder()
+                        .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.remote())
+                        .set(Login.ON_LOGIN, exchange::authenticated);
         connection
                 .tls()
                 .ifPresent(session -> attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session));

@@ -1,5 +1,6 @@
 package io.carillon.api.http;
 
+import io.carillon.api.access.TrustedProxies;
 import java.net.InetSocketAddress;
 
 /**
@@ -9,4 +10,8 @@ import java.net.InetSocketAddress;
  * @param requestRate the most calls a second from one address
  */
 public record HttpSettings(
-        InetSocketAddress bind, boolean orFreePort, int bodyBytesMax, int requestRate) {}
+        InetSocketAddress bind,
+        boolean orFreePort,
+        int bodyBytesMax,
+        int requestRate,
+        TrustedProxies proxies) {}

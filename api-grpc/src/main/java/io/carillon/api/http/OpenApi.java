@@ -9,6 +9,7 @@ import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.carillon.api.http.Route.Form;
+import io.carillon.api.v1.PublishBatchResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,29 +93,14 @@ public final class OpenApi {
                 route.verb().name().toLowerCase(Locale.ROOT)
                         + "_"
                         + route.path().replaceAll("\\W+", "_").replaceFirst("_$", "");
+        boolean plain = Route.PLAIN.contains(route);
         Map<String, Object> operation =
                 object(
-                        "operationId",
-                                route.form() == Form.BODY
-                                        ? route.call().replace('/', '_')
-                                        : plainName,
-                        "tags",
-                                List.of(
-                                        route.form() == Form.BODY
-                                                ? call.getService().getName()
-                                                : "Plain routes"),
+                        "operationId", plain ? plainName : route.call().replace('/', '_'),
+                        "tags", List.of(plain ? "Plain routes" : call.getService().getName()),
                         "description", description(route, call),
                         "parameters", parameters(route, call.getInputType()),
-                        "responses",
-                                object(
-                                        "200",
-                                        answer(route, call),
-                                        "default",
-                                        response(
-                                                "Why it failed.",
-                                                object(
-                                                        Problem.TYPE,
-                                                        media(Schemas.reference("Problem"))))));
+                        "responses", responses(route, call));
         if (route.form() == Form.BODY) {
             operation.put(
                     "requestBody",
@@ -124,7 +110,11 @@ public final class OpenApi {
         } else if (route.form() == Form.PUBLISH) {
             operation.put(
                     "requestBody",
-                    object("description", "The payload.", "content", object("*/*", object())));
+                    object(
+                            "description",
+                            "The payload.",
+                            "content",
+                            object(Responses.BYTES, binary())));
         }
         return operation;
     }
@@ -194,12 +184,34 @@ public final class OpenApi {
                 schema);
     }
 
+    private Object responses(Route route, MethodDescriptor call) {
+        Map<String, Object> all = object("200", answer(route, call));
+        Descriptor result = call.getOutputType();
+        if (result.getName().equals(PublishBatchResponse.getDescriptor().getName())) {
+            all.put(
+                    "207",
+                    response(
+                            "At least one message failed; see the results.",
+                            object(Responses.JSON, media(schemas.of(result)))));
+        }
+        all.put(
+                "default",
+                response(
+                        "Why it failed.",
+                        object(Problem.TYPE, media(Schemas.reference("Problem")))));
+        return all;
+    }
+
+    private static Object binary() {
+        return media(object("type", "string", "format", "binary"));
+    }
+
     private Object answer(Route route, MethodDescriptor call) {
         if (route.form() == Form.GET_RETAINED) {
             Descriptor message = call.getOutputType().findFieldByName("messages").getMessageType();
             return response(
                     "The message.",
-                    object(Responses.JSON, media(schemas.of(message)), Responses.BYTES, object()));
+                    object(Responses.JSON, media(schemas.of(message)), Responses.BYTES, binary()));
         }
         Object answer = media(schemas.of(call.getOutputType()));
         return call.isServerStreaming()

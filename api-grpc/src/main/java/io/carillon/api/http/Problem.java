@@ -6,6 +6,8 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
+import io.carillon.api.access.Audit;
+import io.carillon.api.access.Caller;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
@@ -28,6 +30,8 @@ final class Problem extends Exception {
     private final String code;
     private final transient Map<String, String> facts = new TreeMap<>();
     private final transient Map<String, String> headers = new TreeMap<>();
+
+    private boolean fromService;
 
     Problem(Status.Code code, String detail) {
         this(statusOf(code), code, detail);
@@ -54,6 +58,7 @@ final class Problem extends Exception {
     /** That of a call which has failed. */
     static Problem of(Status status, Metadata trailers) {
         Problem problem = new Problem(status.getCode(), String.valueOf(status.getDescription()));
+        problem.fromService = true;
         for (Any detail : StatusProto.fromStatusAndTrailers(status, trailers).getDetailsList()) {
             try {
                 problem.facts.putAll(detail.unpack(ErrorInfo.class).getMetadataMap());
@@ -78,6 +83,14 @@ final class Problem extends Exception {
                 HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE,
                 Status.Code.INVALID_ARGUMENT,
                 "the body has more than " + max + " bytes; send less, or raise mqtt.maxPacketSize");
+    }
+
+    /** Logs a refusal by the HTTP layer. Omits the detail, which may quote a payload. */
+    void audit(String request, @Nullable Caller caller, String address) {
+        if (!fromService) {
+            Audit.refused(
+                    request, caller, address, code, HttpResponseStatus.valueOf(status).toString());
+        }
     }
 
     Problem withHeader(String name, String value) {

@@ -36,6 +36,9 @@ final class Requests {
                                     ? "; send the fields as JSON in the body"
                                     : ""));
         }
+        if (route.form() != Form.BODY && route.form() != Form.PUBLISH) {
+            requireNoBody(route, body);
+        }
         return switch (route.form()) {
             case BODY -> json(body, request);
             case QUERY -> {
@@ -45,6 +48,7 @@ final class Requests {
                 if (route.field().isPresent()) {
                     set(request, route.field().get(), rest);
                 }
+                LosslessJson.checkEnums(request);
                 yield request.build();
             }
             case PUBLISH ->
@@ -66,6 +70,16 @@ final class Requests {
         };
     }
 
+    /** Some HTTP clients send an empty object with every request. */
+    private static void requireNoBody(Route route, byte[] body) throws Problem {
+        if (!Url.utf8(body, "the body").strip().matches("(\\{\\s*})?")) {
+            throw Problem.invalid(
+                    "this route takes no body; use the path and query, or send JSON to POST "
+                            + Route.PREFIX
+                            + route.call());
+        }
+    }
+
     private static String withoutWildcards(String topic) throws Problem {
         if (topic.contains("+") || topic.contains("#")) {
             throw Problem.invalid(
@@ -78,6 +92,8 @@ final class Requests {
         String text = Url.utf8(body, "the body");
         if (!text.isBlank()) {
             merge(text, request, "the body");
+            LosslessJson.checkText(text);
+            LosslessJson.checkEnums(request);
         }
         return request.build();
     }

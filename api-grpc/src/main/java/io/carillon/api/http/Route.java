@@ -37,6 +37,7 @@ record Route(HttpMethod verb, String path, String call, Form form) {
     static final List<Route> PLAIN =
             List.of(
                     new Route(POST, "publish/{topic}", "MessageService/Publish", Form.PUBLISH),
+                    new Route(POST, "publish", "MessageService/PublishBatch", Form.BODY),
                     query(GET, "subscribe/{filter}", "MessageService/Subscribe"),
                     query(GET, "subscriptions", "MessageService/ListSubscriptions"),
                     query(GET, "retained", "MessageService/ListRetained"),

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 
 /** The protobuf files as JSON Schema, by protobuf's mapping to JSON, with their comments. */
 final class Schemas {
+    /** Generated clients have classes of their own with these names. */
+    private static final Map<String, String> RENAMED = Map.of("Configuration", "NodeConfiguration");
+
     private final Map<String, MethodDescriptor> calls = new LinkedHashMap<>();
     private final Map<String, String> comments = new HashMap<>();
     private final Map<String, Object> named = new HashMap<>();
@@ -107,7 +110,8 @@ final class Schemas {
         if (message.getFullName().equals("google.protobuf.Duration")) {
             return object("type", "string", "pattern", "^-?[0-9]+(\\.[0-9]+)?s$");
         }
-        String name = message.getFullName().substring(HttpApi.PACKAGE.length());
+        String declared = message.getFullName().substring(HttpApi.PACKAGE.length());
+        String name = RENAMED.getOrDefault(declared, declared);
         Map<String, Object> properties = new LinkedHashMap<>();
         if (named.putIfAbsent(
                         name,

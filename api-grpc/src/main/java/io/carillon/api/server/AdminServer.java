@@ -6,6 +6,7 @@ import io.carillon.api.access.Login;
 import io.carillon.api.access.TokenFile;
 import io.carillon.api.http.HttpListener;
 import io.carillon.api.http.HttpSettings;
+import io.carillon.pem.LoadedCertificates;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelHandler;
@@ -83,14 +84,16 @@ public final class AdminServer implements AutoCloseable {
                 settings.tokens().isPresent()
                         ? Optional.of(new TokenFile(settings.tokens().get()))
                         : Optional.empty();
+        Certificates certificates = new Certificates(settings.tls());
         Login login =
                 new Login(
                         LocalToken.write(settings.localToken()),
                         tokens,
                         settings.certificates(),
-                        settings.users());
+                        certificates.clientCa(),
+                        settings.users(),
+                        settings.proxies());
         Services services = new Services(control, login, counts);
-        Certificates certificates = Certificates.read(settings.tls());
         ExecutorService calls =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("admin-", 0).factory());
         EventLoopGroup loop =
@@ -119,7 +122,6 @@ public final class AdminServer implements AutoCloseable {
             return new AdminServer(server.build().start(), loop, certificates, calls, services);
         } catch (IOException e) {
             stop(loop);
-            certificates.close();
             calls.shutdown();
             throw e;
         }
@@ -136,6 +138,16 @@ public final class AdminServer implements AutoCloseable {
         NioServerSocketChannel socket = new NioServerSocketChannel();
         return HttpListener.start(
                 settings, socket, loop, certificates.forHttp(), services.behind(socket, entrance));
+    }
+
+    /** Reloads the files of admin.tls. If one is invalid, the previous ones stay in use. */
+    public LoadedCertificates reloadCertificates() throws IOException {
+        return certificates.reload();
+    }
+
+    /** Reloads admin.tokens even if the file looks unchanged. */
+    public void reloadTokens() {
+        services.login().tokens().ifPresent(TokenFile::reload);
     }
 
     /** Where it is bound. */
@@ -156,7 +168,6 @@ public final class AdminServer implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         stop(loop);
-        certificates.close();
         calls.shutdown();
     }
 

@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.Role;
+import io.carillon.api.access.TrustedProxies;
 import io.carillon.pem.KeyPassword;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -21,7 +22,8 @@ public record AdminSettings(
         Optional<Path> tokens,
         Optional<Tls> tls,
         Map<String, Role> certificates,
-        AdminUsers users) {
+        AdminUsers users,
+        TrustedProxies proxies) {
     /**
      * Files in PEM.
      *

@@ -1,9 +1,11 @@
 package io.carillon.api.server;
 
+import io.carillon.api.Refused;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the answers of a call that has many, at the pace of its caller. Any thread.
@@ -15,7 +17,11 @@ final class AnswerStream<T> {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ready = lock.newCondition();
 
-    AnswerStream(ServerCallStreamObserver<T> call) {
+    private final @Nullable CallPermission permission;
+    private boolean closed;
+
+    AnswerStream(ServerCallStreamObserver<T> call, @Nullable CallPermission permission) {
+        this.permission = permission;
         this.call = call;
     }
 
@@ -27,11 +33,14 @@ final class AnswerStream<T> {
     void send(T answer) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            while (!call.isReady()) {
+            while (!closed && !call.isReady()) {
                 if (call.isCancelled()) {
                     throw new InterruptedException("the caller is gone");
                 }
                 ready.await();
+            }
+            if (!checkPermission()) {
+                throw new InterruptedException("the stream is closed");
             }
             call.onNext(answer);
         } finally {
@@ -43,11 +52,30 @@ final class AnswerStream<T> {
     boolean offer(T answer) {
         lock.lock();
         try {
-            if (!call.isReady()) {
+            if (!call.isReady() || !checkPermission()) {
                 return false;
             }
             call.onNext(answer);
             return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Fails the stream if its credentials or role have ended. Returns whether it is still open. */
+    boolean checkPermission() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            if (!closed && permission != null) {
+                permission.confirm();
+            }
+            return !closed;
+        } catch (Refused e) {
+            fail(Statuses.of(e));
+            return false;
         } finally {
             lock.unlock();
         }
@@ -65,7 +93,8 @@ final class AnswerStream<T> {
     void end() {
         lock.lock();
         try {
-            if (!call.isCancelled()) {
+            if (!closed && !call.isCancelled()) {
+                closed = true;
                 call.onCompleted();
             }
         } finally {
@@ -76,7 +105,8 @@ final class AnswerStream<T> {
     void fail(StatusRuntimeException error) {
         lock.lock();
         try {
-            if (!call.isCancelled()) {
+            if (!closed && !call.isCancelled()) {
+                closed = true;
                 call.onError(error);
             }
         } finally {

@@ -1,6 +1,7 @@
 package io.carillon.api.server;
 
 import com.google.protobuf.MessageOrBuilder;
+import io.carillon.api.access.Audit;
 import io.carillon.api.access.Caller;
 import io.carillon.api.access.Role;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -10,10 +11,12 @@ import io.grpc.Status;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A call that leaves a line in the log when it ends, if it needs more than the role to read. */
+/** Logs a call when it ends, if it was refused or needs more than the read role. */
 final class AuditedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private final Caller caller;
     private final AtomicReference<@Nullable MessageOrBuilder> unwritten = new AtomicReference<>();
+
+    private volatile boolean readOnly;
 
     AuditedCall(ServerCall<Q, A> call, Caller caller) {
         super(call);
@@ -21,7 +24,8 @@ final class AuditedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     }
 
     void asks(Q request, Role needed) {
-        if (needed != Role.READ && request instanceof MessageOrBuilder message) {
+        readOnly = needed == Role.READ;
+        if (request instanceof MessageOrBuilder message) {
             unwritten.set(message);
         }
     }
@@ -29,7 +33,10 @@ final class AuditedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     /** Writes the line, once. */
     void ended(Status status) {
         MessageOrBuilder request = unwritten.getAndSet(null);
-        if (request != null) {
+        boolean refused =
+                status.getCode() == Status.Code.UNAUTHENTICATED
+                        || status.getCode() == Status.Code.PERMISSION_DENIED;
+        if (request != null && (refused || !readOnly)) {
             Audit.write(caller, getMethodDescriptor(), request, status);
         }
     }

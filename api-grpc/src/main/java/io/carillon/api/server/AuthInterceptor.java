@@ -1,13 +1,14 @@
 package io.carillon.api.server;
 
-import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Audit;
 import io.carillon.api.access.Caller;
 import io.carillon.api.access.Login;
 import io.carillon.api.access.Permissions;
 import io.carillon.api.access.Role;
+import io.carillon.api.v1.ClusterServiceGrpc;
+import io.carillon.api.v1.UserServiceGrpc;
 import io.grpc.Context;
-import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -21,7 +22,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import java.net.SocketAddress;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -57,20 +57,41 @@ final class AuthInterceptor implements ServerInterceptor {
             if (from != null) {
                 known.accept(from);
             }
+            Consumer<Caller> transport = call.getAttributes().get(Login.ON_LOGIN);
+            if (transport != null) {
+                transport.accept(caller);
+            }
             AuditedCall<Q, A> audited = new AuditedCall<>(call, caller);
-            Listener<Q> method =
-                    Contexts.interceptCall(
-                            Context.current().withValue(CALLER, caller), audited, headers, next);
-            return new Requests<>(method, audited, caller, counts);
+            return new Requests<>(next.startCall(audited, headers), audited, caller, counts);
         } catch (Refused e) {
-            counts.unknown().increment();
-            Audit.refused(
-                    call.getMethodDescriptor(),
-                    Login.text(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
-                    e);
+            if (!isLoginProbe(call, headers)) {
+                counts.unknown().increment();
+                Audit.refused(
+                        String.valueOf(call.getMethodDescriptor().getBareMethodName()),
+                        null,
+                        login.proxies()
+                                .describe(
+                                        call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
+                                        headers),
+                        e.code().name(),
+                        e.getMessage());
+            }
             refuse(call, e);
             return new Listener<>() {};
         }
+    }
+
+    /** The first step of a login by the console or by a local carillonctl is not a refused call. */
+    private static boolean isLoginProbe(ServerCall<?, ?> call, Metadata headers) {
+        if (!headers.containsKey(Login.PROBE) || headers.containsKey(Login.AUTHORIZATION)) {
+            return false;
+        }
+        MethodDescriptor<?, ?> method = call.getMethodDescriptor();
+        return method.equals(UserServiceGrpc.getGetCallerMethod())
+                || (method.equals(ClusterServiceGrpc.getGetClusterMethod())
+                        && Login.isThisHost(
+                                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
+                                headers));
     }
 
     private static boolean isOpen(ServerCall<?, ?> call, Metadata headers) {
@@ -96,6 +117,7 @@ final class AuthInterceptor implements ServerInterceptor {
         private final AuditedCall<Q, A> call;
         private final Caller caller;
         private final AdminCounts counts;
+        private Role needed = Role.READ;
         private boolean refused;
 
         Requests(Listener<Q> method, AuditedCall<Q, A> call, Caller caller, AdminCounts counts) {
@@ -108,31 +130,31 @@ final class AuthInterceptor implements ServerInterceptor {
         @Override
         public void onMessage(Q request) {
             MethodDescriptor<Q, A> method = call.getMethodDescriptor();
-            Role needed = isReflection(method) ? Role.READ : Permissions.of(method, request);
+            needed = isReflection(method) ? Role.READ : Permissions.of(method, request);
             call.asks(request, needed);
-            if (caller.role().includes(needed)) {
-                super.onMessage(request);
-                return;
-            }
-            refused = true;
-            counts.notAllowed().increment();
-            refuse(
-                    call,
-                    new Refused(
-                            Code.PERMISSION_DENIED,
-                            "%s has the role %s, and this call of %s needs %s"
-                                    .formatted(
-                                            caller.name(),
-                                            caller.role(),
-                                            method.getBareMethodName(),
-                                            needed),
-                            Map.of("role", caller.role().toString(), "needed", needed.toString())));
+            ifPermitted(() -> super.onMessage(request));
         }
 
+        /** The method runs now, which the client can delay until long after its login. */
         @Override
         public void onHalfClose() {
-            if (!refused) {
-                super.onHalfClose();
+            ifPermitted(super::onHalfClose);
+        }
+
+        private void ifPermitted(Runnable step) {
+            if (refused) {
+                return;
+            }
+            CallPermission permission =
+                    new CallPermission(caller, call.getMethodDescriptor(), needed, counts);
+            try {
+                permission.require();
+                Context.current()
+                        .withValues(CALLER, caller, CallPermission.CURRENT, permission)
+                        .run(step);
+            } catch (Refused e) {
+                refused = true;
+                refuse(call, e);
             }
         }
 

@@ -1,151 +1,82 @@
 package io.carillon.api.server;
 
-import io.carillon.pem.CertificateFile;
+import io.carillon.pem.CaFile;
+import io.carillon.pem.LoadedCertificates;
 import io.carillon.pem.PemException;
 import io.carillon.pem.TlsIdentity;
-import io.carillon.pem.TlsManagers;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
-import io.grpc.TlsServerCredentials;
-import io.grpc.TlsServerCredentials.ClientAuth;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettySslContextServerCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
+import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** The server's TLS certificate and key. Reads certificate and key anew when their files change. */
-final class Certificates implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.server");
-    private static final long LOOK_EVERY_SECONDS = 10;
-    private static final FileTime ABSENT = FileTime.fromMillis(0);
+/** The TLS configuration that gRPC and HTTP share. Any thread. */
+final class Certificates {
+    private final Optional<AdminSettings.Tls> files;
+    private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
+    private final Optional<CaFile> clientCa;
 
-    private final ServerCredentials credentials;
-    private final ScheduledExecutorService timer;
-
-    private Certificates(ServerCredentials credentials, ScheduledExecutorService timer) {
-        this.credentials = credentials;
-        this.timer = timer;
+    /** Reads the files; without TLS there are none. */
+    Certificates(Optional<AdminSettings.Tls> files) throws PemException {
+        this.files = files;
+        Optional<Path> ca = files.flatMap(AdminSettings.Tls::clientCa);
+        this.clientCa = ca.isPresent() ? Optional.of(new CaFile(ca.get())) : Optional.empty();
+        reload();
     }
 
-    /**
-     * Reads the files; without TLS there are none.
-     *
-     * @throws IOException if one can't be used
-     */
-    static Certificates read(Optional<AdminSettings.Tls> settings) throws IOException {
-        ScheduledExecutorService timer =
-                Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofVirtual().name("admin-certificates").factory());
-        try {
-            return new Certificates(
-                    settings.isEmpty()
-                            ? InsecureServerCredentials.create()
-                            : tls(settings.get(), timer),
-                    timer);
-        } catch (IOException e) {
-            timer.shutdownNow();
-            throw e;
-        } catch (GeneralSecurityException e) {
-            timer.shutdownNow();
-            throw new IOException("admin.tls can't be used: " + e.getMessage(), e);
+    /** Replaces certificate, key and CAs together, or none of them. */
+    synchronized LoadedCertificates reload() throws PemException {
+        if (files.isEmpty()) {
+            return LoadedCertificates.NONE;
         }
+        AdminSettings.Tls tls = files.get();
+        TlsIdentity own =
+                TlsIdentity.read(tls.certificate(), tls.privateKey(), tls.privateKeyPassword());
+        List<X509Certificate> authorities =
+                clientCa.isPresent() ? clientCa.get().reload() : List.of();
+        keys.updateIdentityCredentials(own.chain().toArray(X509Certificate[]::new), own.key());
+        return new LoadedCertificates(own.chain(), authorities);
     }
 
-    private static ServerCredentials tls(AdminSettings.Tls files, ScheduledExecutorService timer)
-            throws IOException, GeneralSecurityException {
-        Identity identity = new Identity(files);
-        identity.read();
-        timer.scheduleWithFixedDelay(
-                identity::refresh, LOOK_EVERY_SECONDS, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
-        TlsServerCredentials.Builder credentials =
-                TlsServerCredentials.newBuilder().keyManager(identity.manager);
-        if (files.clientCa().isPresent()) {
-            credentials
-                    .trustManager(TlsManagers.trust(CertificateFile.read(files.clientCa().get())))
-                    .clientAuth(ClientAuth.OPTIONAL);
-        }
-        return credentials.build();
+    Optional<CaFile> clientCa() {
+        return clientCa;
     }
 
-    ServerCredentials credentials() {
-        return credentials;
+    ServerCredentials credentials() throws IOException {
+        return files.isEmpty()
+                ? InsecureServerCredentials.create()
+                : NettySslContextServerCredentials.create(
+                        GrpcSslContexts.configure(builder(), provider()).build());
     }
 
-    /** The same for HTTP; empty without TLS. */
+    /** Empty without TLS. */
     Optional<SslContext> forHttp() throws IOException {
-        if (!(credentials instanceof TlsServerCredentials tls)) {
-            return Optional.empty();
-        }
-        SslContextBuilder context =
-                SslContextBuilder.forServer(
-                        Objects.requireNonNull(tls.getKeyManagers()).getFirst());
-        if (tls.getTrustManagers() != null) {
-            context.trustManager(tls.getTrustManagers().getFirst())
-                    .clientAuth(io.netty.handler.ssl.ClientAuth.OPTIONAL);
-        }
-        return Optional.of(
-                context.protocols("TLSv1.3", "TLSv1.2")
-                        .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
-                        .build());
+        return files.isEmpty() ? Optional.empty() : Optional.of(builder().build());
     }
 
-    @Override
-    public void close() {
-        timer.shutdownNow();
+    private SslContextBuilder builder() {
+        SslContextBuilder builder =
+                SslContextBuilder.forServer(keys)
+                        .sslProvider(provider())
+                        .protocols("TLSv1.3", "TLSv1.2")
+                        .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE);
+        clientCa.ifPresent(ca -> builder.trustManager(ca).clientAuth(ClientAuth.OPTIONAL));
+        return builder;
     }
 
-    /** The server's own certificate and key; read by one thread at a time. */
-    private static final class Identity {
-        private final AdminSettings.Tls files;
-        private final AdvancedTlsX509KeyManager manager = new AdvancedTlsX509KeyManager();
-        private List<FileTime> readAt = List.of();
-
-        Identity(AdminSettings.Tls files) {
-            this.files = files;
-        }
-
-        void read() throws PemException {
-            readAt = List.of(time(files.certificate()), time(files.privateKey()));
-            TlsIdentity read =
-                    TlsIdentity.read(
-                            files.certificate(), files.privateKey(), files.privateKeyPassword());
-            manager.updateIdentityCredentials(
-                    read.chain().toArray(X509Certificate[]::new), read.key());
-        }
-
-        void refresh() {
-            if (readAt.equals(List.of(time(files.certificate()), time(files.privateKey())))) {
-                return;
-            }
-            try {
-                read();
-                LOG.info("the admin API uses the new files of admin.tls");
-            } catch (PemException | RuntimeException e) { // or the timer would end
-                LOG.error("the admin API keeps its old certificate: {}", e.getMessage());
-            }
-        }
-
-        private static FileTime time(Path file) {
-            try {
-                return Files.getLastModifiedTime(file);
-            } catch (IOException e) {
-                return ABSENT;
-            }
-        }
+    /** After a reload, BoringSSL would still ask clients for a certificate of the old CAs. */
+    private SslProvider provider() {
+        return clientCa.isPresent() ? SslProvider.JDK : SslContext.defaultServerProvider();
     }
 }

@@ -20,6 +20,8 @@ import io.carillon.api.v1.ListSubscriptionsRequest;
 import io.carillon.api.v1.ListSubscriptionsResponse;
 import io.carillon.api.v1.Message;
 import io.carillon.api.v1.MessageServiceGrpc.MessageServiceImplBase;
+import io.carillon.api.v1.PublishBatchRequest;
+import io.carillon.api.v1.PublishBatchResponse;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.api.v1.PublishResponse;
 import io.carillon.api.v1.PurgeProgress;
@@ -213,6 +215,13 @@ final class MessageApi extends MessageServiceImplBase {
                                         nodes.self(),
                                         NodeQuestion.newBuilder().setPublish(request).build())
                                 .getPublished());
+    }
+
+    @Override
+    public void publishBatch(
+            PublishBatchRequest request, StreamObserver<PublishBatchResponse> caller) {
+        NodeQuestion question = NodeQuestion.newBuilder().setPublishBatch(request).build();
+        Reply.one(caller, () -> nodes.ask(nodes.self(), question).getPublishedBatch());
     }
 
     @Override

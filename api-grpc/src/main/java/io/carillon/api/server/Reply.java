@@ -5,12 +5,15 @@ import io.carillon.api.Refused;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 
 /**
  * Answers a call from plain Java: a method that returns the answer, or sends several, and throws
  * {@link Refused} where there is none. Methods may block.
  */
 final class Reply {
+    private static final Duration PERMISSION_CHECK_INTERVAL = Duration.ofSeconds(1);
+
     /** Finds the answer. */
     @FunctionalInterface
     interface One<T> {
@@ -48,7 +51,7 @@ final class Reply {
     /** Gives the caller answers as they come; returns at once. */
     static <T> void many(StreamObserver<T> caller, Many<T> answers) {
         ServerCallStreamObserver<T> call = (ServerCallStreamObserver<T>) caller;
-        AnswerStream<T> stream = new AnswerStream<>(call);
+        AnswerStream<T> stream = new AnswerStream<>(call, CallPermission.CURRENT.get());
         Thread thread =
                 Thread.ofVirtual()
                         .name("admin-stream")
@@ -56,6 +59,20 @@ final class Reply {
         call.setOnReadyHandler(stream::wake);
         call.setOnCancelHandler(thread::interrupt);
         thread.start();
+        Thread.ofVirtual().name("admin-stream-check").start(() -> supervise(stream, thread));
+    }
+
+    /** Closes an idle or stalled stream, too, when its permission ends. */
+    private static void supervise(AnswerStream<?> stream, Thread sender) {
+        try {
+            while (!sender.join(PERMISSION_CHECK_INTERVAL)) {
+                if (!stream.checkPermission()) {
+                    sender.interrupt();
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static <T> void send(AnswerStream<T> stream, Many<T> answers) {

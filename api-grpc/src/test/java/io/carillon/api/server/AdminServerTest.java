@@ -9,6 +9,7 @@ import com.google.rpc.ErrorInfo;
 import io.carillon.api.access.AdminUsers;
 import io.carillon.api.access.LocalToken;
 import io.carillon.api.access.TokenFile;
+import io.carillon.api.access.TrustedProxies;
 import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.GetClusterRequest;
@@ -63,7 +64,8 @@ final class AdminServerTest {
                                 Optional.of(tokens),
                                 Optional.empty(),
                                 Map.of(),
-                                AdminUsers.NONE),
+                                AdminUsers.NONE,
+                                new TrustedProxies(_ -> false)),
                         node,
                         counts,
                         new ChannelInboundHandlerAdapter());

@@ -8,6 +8,8 @@ import io.carillon.api.between.RetainedMessages;
 import io.carillon.api.between.RetainedSlice;
 import io.carillon.api.between.Subscriptions;
 import io.carillon.api.v1.ListRetainedRequest;
+import io.carillon.api.v1.PublishBatchRequest;
+import io.carillon.api.v1.PublishBatchResponse;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.api.v1.PublishResponse;
 import io.carillon.delivery.MessageRouter;
@@ -59,5 +61,9 @@ public final class MessageAnswers {
 
     public PublishResponse publish(PublishRequest request) throws Refused {
         return publishing.publish(request);
+    }
+
+    public PublishBatchResponse publish(PublishBatchRequest request) throws Refused {
+        return new BatchPublishing(publishing).publish(request);
     }
 }

@@ -48,19 +48,26 @@ final class Publishing {
 
     /** Returns once the message is stored wherever it must be. */
     PublishResponse publish(PublishRequest request) throws Refused {
+        Pending pending = start(request);
+        check(Await.answer(pending.outcome()));
+        return PublishResponse.newBuilder().setMatched(pending.matched()).build();
+    }
+
+    /** A message that has been routed but may not be stored yet. */
+    record Pending(boolean matched, CompletableFuture<ReasonCode> outcome) {}
+
+    /** Validates and routes a message without waiting for the disk. */
+    Pending start(PublishRequest request) throws Refused {
         Publication publication =
                 new Publication(message(request), qos(request), request.getRetain(), null);
         Match match = trie.match(publication.message().topic());
         CompletableFuture<ReasonCode> stored = new CompletableFuture<>();
         boolean awaited = publication.qos().acknowledged();
         ReasonCode outcome = router.publish(publication, match, awaited ? stored::complete : null);
-        if (outcome == null && awaited) {
-            outcome = Await.answer(stored);
+        if (outcome != null || !awaited) {
+            stored.complete(outcome == null ? ReasonCode.SUCCESS : outcome);
         }
-        if (outcome != null) {
-            check(outcome, shards.fullDisk());
-        }
-        return PublishResponse.newBuilder().setMatched(!match.isEmpty()).build();
+        return new Pending(!match.isEmpty(), stored);
     }
 
     private Message message(PublishRequest request) throws Refused {
@@ -70,12 +77,14 @@ final class Publishing {
                     Code.INVALID_ARGUMENT,
                     "topics below $SYS are the broker's own; choose another");
         }
-        if (request.getExpiry().getSeconds() < 0) {
+        if (request.getExpiry().getSeconds() < 0 || request.getExpiry().getNanos() < 0) {
             throw new Refused(Code.INVALID_ARGUMENT, "expiry is negative; leave it out for never");
         }
         long expires =
                 request.hasExpiry()
-                        ? clock.millis() + request.getExpiry().getSeconds() * 1_000
+                        ? clock.millis()
+                                + request.getExpiry().getSeconds() * 1_000
+                                + request.getExpiry().getNanos() / 1_000_000
                         : Message.NEVER;
         Message message =
                 new Message(
@@ -123,7 +132,8 @@ final class Publishing {
         return QoS.of(request.getQos());
     }
 
-    private static void check(ReasonCode outcome, @Nullable String fullDisk) throws Refused {
+    /** Throws unless the outcome is a success. */
+    void check(ReasonCode outcome) throws Refused {
         if (outcome == ReasonCode.QUOTA_EXCEEDED || outcome == Receipt.SINK_FULL) {
             throw new Refused(
                     Code.RESOURCE_EXHAUSTED,
@@ -131,6 +141,7 @@ final class Publishing {
                             + " reached; others may have it");
         }
         if (outcome.isError()) {
+            String fullDisk = shards.fullDisk();
             throw new Refused(
                     fullDisk == null ? Code.UNAVAILABLE : Code.RESOURCE_EXHAUSTED,
                     "the message could not be stored everywhere ("

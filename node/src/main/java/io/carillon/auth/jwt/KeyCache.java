@@ -76,6 +76,14 @@ final class KeyCache {
         return read(true);
     }
 
+    /** Reads the source now, however recent the last attempt was. */
+    CompletableFuture<TrustedKeys> reload() {
+        synchronized (this) {
+            quietUntil = nanoTime.getAsLong();
+        }
+        return read(false);
+    }
+
     private CompletableFuture<TrustedKeys> read(boolean missing) {
         CompletableFuture<TrustedKeys> answer = new CompletableFuture<>();
         synchronized (this) {

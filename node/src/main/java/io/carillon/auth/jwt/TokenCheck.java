@@ -17,6 +17,7 @@ import io.carillon.auth.LoginAttempt;
 import io.carillon.config.auth.JwtConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.watch.Reloadable;
 import java.nio.charset.StandardCharsets;
 import java.security.Key;
 import java.text.ParseException;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
 
 /** Clients whose password is a token (JWT). What is no token at all is for other checks. */
 @AnyThread
-public final class TokenCheck implements CredentialCheck, AutoCloseable {
+public final class TokenCheck implements CredentialCheck, Reloadable, AutoCloseable {
     /** Some seconds' worth: who waited for longer would have given up. Others may come back. */
     private static final int WAITING_MAX = 4_000;
 
@@ -202,6 +203,11 @@ public final class TokenCheck implements CredentialCheck, AutoCloseable {
         } catch (JOSEException | ParseException e) {
             return TokenRules.refused("its token cannot be verified: " + e.getMessage());
         }
+    }
+
+    @Override
+    public void reload() {
+        keys.reload();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.auth.JwtConfig;
 import io.carillon.config.auth.JwtConfig.PublicKeys;
 import io.carillon.loop.AnyThread;
+import io.carillon.watch.Reloadable;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * RFC 8725, 2.1.
  */
 @AnyThread
-final class TokenKeys implements AutoCloseable {
+final class TokenKeys implements Reloadable, AutoCloseable {
     /** Some servers know one of the two only, as Kubernetes does. Source: RFC 7517, 8.5. */
     private static final String KEY_SETS = "application/jwk-set+json, application/json";
 
@@ -128,6 +129,16 @@ final class TokenKeys implements AutoCloseable {
                                 keys.matching(header).isEmpty()
                                         ? cache.renewed()
                                         : CompletableFuture.completedFuture(keys));
+    }
+
+    @Override
+    public void reload() {
+        if (secret != null) {
+            secret.reload().join();
+        }
+        if (publicKeys != null) {
+            publicKeys.reload().join();
+        }
     }
 
     @Override

@@ -3,9 +3,8 @@ package io.carillon.auth.remote;
 import io.carillon.auth.AuthException;
 import io.carillon.config.auth.RemoteConfig;
 import io.carillon.loop.AnyThread;
-import io.carillon.pem.CertificateFile;
+import io.carillon.pem.CaFile;
 import io.carillon.pem.PemException;
-import io.carillon.pem.TlsManagers;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /** Another service that is asked over HTTP. Each answer is bounded in time and size. */
 @AnyThread
@@ -104,11 +104,11 @@ public final class RemoteService implements AutoCloseable {
     private static SSLContext trusting(Path authority) throws AuthException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, TlsManagers.trust(CertificateFile.read(authority)), null);
+            context.init(null, new TrustManager[] {new CaFile(authority)}, null);
             return context;
         } catch (PemException e) {
             throw new AuthException(e.getMessage(), e);
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (GeneralSecurityException e) {
             throw new AuthException(authority + " can't be used: " + e.getMessage(), e);
         }
     }

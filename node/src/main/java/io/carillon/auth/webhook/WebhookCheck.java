@@ -11,6 +11,7 @@ import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.watch.Reloadable;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.charset.CharacterCodingException;
@@ -25,14 +26,14 @@ import org.slf4j.LoggerFactory;
 
 /** Asks a service about clients that show a user name or a password. */
 @AnyThread
-public final class WebhookCheck implements CredentialCheck, AutoCloseable {
+public final class WebhookCheck implements CredentialCheck, Reloadable, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.webhook");
 
     private final WebhookConfig config;
     private final InstantSource clock;
     private final FailedAttempts failures;
     private final RemoteService service;
-    private final String[] header;
+    private volatile String[] header;
     private final CallLimiter turns;
     private final AnswerCache answers;
 
@@ -177,5 +178,16 @@ public final class WebhookCheck implements CredentialCheck, AutoCloseable {
     @Override
     public void close() {
         service.close();
+    }
+
+    @Override
+    public void reload() {
+        try {
+            if (config.headerFile().isPresent()) {
+                header = header(config.headerFile().get());
+            }
+        } catch (AuthException e) {
+            LOG.error("keeping the previous auth.http header: {}", e.getMessage());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.config.node;
 
+import io.carillon.address.Network;
 import io.carillon.config.schema.BindAddress;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
@@ -25,7 +26,8 @@ public record AdminConfig(
         Optional<Path> tokens,
         Map<String, String> users,
         Optional<AdminTlsConfig> tls,
-        Optional<AdminHttpConfig> http) {
+        Optional<AdminHttpConfig> http,
+        List<Network> trustedProxies) {
     public static final KeyGroup KEYS = new KeyGroup();
 
     static final Key<Boolean> ENABLED =
@@ -53,6 +55,12 @@ public record AdminConfig(
                     "ana=admin, ben=read",
                     "Roles of users of auth.passwords.file, who then log in with their passwords");
 
+    static final Key<List<Network>> TRUSTED_PROXIES =
+            KEYS.optional(
+                    "admin.trustedProxies",
+                    Types.list(Types.NETWORK),
+                    "10.0.0.0/24",
+                    "Reverse proxies whose X-Forwarded-For header gives the client address for the audit log and rate limits");
     static final Key<Boolean> ALLOW_PLAINTEXT =
             KEYS.of(
                     "admin.allowPlaintext",
@@ -68,7 +76,8 @@ public record AdminConfig(
                         values.find(TOKENS),
                         AdminTlsConfig.roles(values.find(USERS).orElse(List.of())),
                         AdminTlsConfig.from(values),
-                        AdminHttpConfig.from(values, values.get(BIND)));
+                        AdminHttpConfig.from(values, values.get(BIND)),
+                        values.find(TRUSTED_PROXIES).orElse(List.of()));
         if (config.enabled) {
             AdminTlsConfig.check(values, problems);
             values.file(TOKENS, problems);

@@ -14,6 +14,8 @@ import io.carillon.net.listen.tls.DtlsContexts;
 import io.carillon.net.listen.tls.DtlsGate;
 import io.carillon.net.listen.tls.TlsContext;
 import io.carillon.net.listen.tls.TlsException;
+import io.carillon.net.listen.tls.TlsMaterial;
+import io.carillon.pem.LoadedCertificates;
 import io.carillon.watch.FileWatch;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -28,8 +30,9 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,9 +119,16 @@ public final class Listeners implements AutoCloseable {
         return List.copyOf(bound);
     }
 
-    /** When the first of the certificates in use ends; empty without TLS. */
-    public Optional<Instant> certificateExpiry() {
-        return contexts.stream().map(TlsContext::expiry).min(Instant::compareTo);
+    /** The certificates in use, by listener name. */
+    public Map<String, LoadedCertificates> certificates() {
+        Map<String, LoadedCertificates> all = new HashMap<>();
+        for (TlsContext each : contexts) {
+            TlsMaterial material = each.material();
+            all.put(
+                    each.listener(),
+                    new LoadedCertificates(material.server().chain(), material.clientCas()));
+        }
+        return all;
     }
 
     /**

@@ -9,6 +9,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.link.grpc.GrpcLinks;
 import io.carillon.cluster.link.grpc.LinkException;
+import io.carillon.cluster.link.grpc.LinkTls;
 import io.carillon.cluster.membership.ClusterMember;
 import io.carillon.cluster.membership.JoinFailed;
 import io.carillon.cluster.membership.LookupMap;
@@ -41,6 +42,7 @@ import io.carillon.node.cluster.scaling.RemovedNodeCheck;
 import io.carillon.node.cluster.scaling.RequestReader;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
+import io.carillon.pem.LoadedCertificates;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
@@ -52,6 +54,7 @@ import io.carillon.storage.Store;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.ChannelHandler;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
@@ -183,6 +186,16 @@ public final class ClusterNode implements Deployment {
     @Override
     public ReplicatedLog<ShardRecord> log() {
         return log;
+    }
+
+    @Override
+    public LoadedCertificates reloadCertificates() throws IOException {
+        try {
+            LinkTls.Loaded loaded = links.reloadCertificates();
+            return new LoadedCertificates(loaded.chain(), loaded.authorities());
+        } catch (LinkException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     @Override

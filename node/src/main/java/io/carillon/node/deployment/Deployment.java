@@ -12,6 +12,7 @@ import io.carillon.loop.Loop;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
 import io.carillon.net.connection.RouteBarrier;
+import io.carillon.pem.LoadedCertificates;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
@@ -21,6 +22,7 @@ import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjIntConsumer;
@@ -33,6 +35,11 @@ public interface Deployment extends AutoCloseable {
     ReplicatedLog<ShardRecord> log();
 
     LogStats logStats();
+
+    /** Reloads the files of cluster.tls. If one is invalid, the previous ones stay in use. */
+    default LoadedCertificates reloadCertificates() throws IOException {
+        return LoadedCertificates.NONE;
+    }
 
     /** Adds where the cluster's numbers are read. */
     void count(BrokerMetrics.Builder metrics);

@@ -11,13 +11,14 @@ import io.carillon.metrics.PrometheusPage;
 import io.carillon.metrics.Readiness;
 import io.carillon.metrics.Table;
 import io.carillon.net.http.HttpEndpoint;
-import io.carillon.net.listen.Listeners;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Store;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -72,16 +73,15 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /** The node serves clients. */
-    public void ready(Listeners listeners) {
-        if (listeners.certificateExpiry().isPresent()) {
-            http.ifPresent(
-                    open -> open.page().show(Metric.CERTIFICATE_EXPIRY, () -> expiry(listeners)));
+    public void ready(Supplier<Map<String, Instant>> certificates) {
+        if (http.isPresent() && !certificates.get().isEmpty()) {
+            PrometheusPage page = http.get().page();
+            page.show(
+                    Metric.CERTIFICATE_EXPIRY,
+                    () -> Collections.min(certificates.get().values()).getEpochSecond());
+            page.show(CertificateMetrics.table(certificates));
         }
         readiness.ready("start");
-    }
-
-    private static long expiry(Listeners listeners) {
-        return listeners.certificateExpiry().map(Instant::getEpochSecond).orElse(0L);
     }
 
     /** Where the endpoint listens, if there is one. */

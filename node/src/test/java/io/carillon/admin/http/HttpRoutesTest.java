@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.carillon.admin.http.HttpNode.Answer;
@@ -22,6 +23,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +62,55 @@ final class HttpRoutesTest {
         ok("DELETE sessions/reader/1", "");
         node.send("GET clients/reader/1", "")
                 .assertProblem(404, "is not connected and has no durable session");
+    }
+
+    @Test
+    void aBatchHasAResultPerMessageAndKeepsItsOrder() throws IOException {
+        node.subscriber("a/#").disconnect();
+        List<String> topics = IntStream.range(0, 998).mapToObj(i -> "a/" + i).toList();
+        String valid =
+                topics.stream()
+                        .map("{\"topic\":\"%s\"}"::formatted)
+                        .collect(Collectors.joining(","));
+        node.send("POST publish", "{\"messages\":[" + valid + ",{},{},{}]}")
+                .assertProblem(400, "1001 messages");
+        Answer answer =
+                node.send(
+                        "POST publish",
+                        "{\"messages\":[{\"topic\":\"#\"},{\"topic\":\"b\",\"qos\":0},"
+                                + valid
+                                + "]}");
+
+        assertEquals(207, answer.status());
+        assertEquals(1, answer.json().get("failed").getAsInt());
+        JsonArray results = answer.json().getAsJsonArray("results");
+        assertEquals(
+                "INVALID_ARGUMENT", results.get(0).getAsJsonObject().get("code").getAsString());
+        assertEquals(
+                JsonParser.parseString("{code: OK, error: '', matched: false}"), results.get(1));
+        assertEquals(
+                JsonParser.parseString("{code: OK, error: '', matched: true}"), results.get(999));
+        assertEquals(
+                topics,
+                ok("GET queues/reader/1?pageSize=1000", "{}")
+                        .getAsJsonArray("messages")
+                        .asList()
+                        .stream()
+                        .map(
+                                each ->
+                                        each.getAsJsonObject()
+                                                .getAsJsonObject("message")
+                                                .get("topic")
+                                                .getAsString())
+                        .toList());
+    }
+
+    @Test
+    void anUnsupportedTransferEncodingDoesNotPublishAnEmptyPayload() throws IOException {
+        assertEquals(
+                400,
+                node.sendRaw(node.head("POST publish/a", List.of("Transfer-Encoding: gzip")) + "x")
+                        .status());
     }
 
     @Test
@@ -151,6 +203,16 @@ final class HttpRoutesTest {
                 "POST ClientService/GetClient | {\"id\": 1} | 400 | the fields are clientId",
                 "POST ClientService/GetClient | {\"clientId\": | 400 | the body can't be read",
                 "POST ClientService/GetClient | [] | 400 | the body can't be read",
+                "POST MessageService/Publish | {\"topic\":\"a\"} {\"topic\":\"b\"} | 400 | data after",
+                "POST MessageService/Publish | {\"topic\":\"a\"},x | 400 | data after",
+                "POST MessageService/Publish | {\"topic\":\"\\ud800\"} | 400 | surrogate",
+                "POST publish | {\"messages\":[{\"topic\":\"a\",\"topic\":\"b\"}]} | 400 | 'topic' twice",
+                "POST publish | {} | 400 | between 1 and 1000",
+                "POST ClientService/ListClients | {\"client_id\":\"\",\"clientId\":\"a\"} | 400 | twice",
+                "POST ClientService/ListClients | {\"state\":99} | 400 | not a known value",
+                "GET clients | {\"clientId\":\"a\"} | 400 | takes no body",
+                "DELETE queues/a | {\"filter\":\"a\"} | 400 | takes no body",
+                "DELETE retained/a | x | 400 | takes no body",
                 "GET subscribe/a/%23/b | | 400 | #",
                 "DELETE clients/nobody | | 409 | is not connected",
             })

@@ -4,14 +4,17 @@ import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import io.carillon.api.access.LocalToken;
+import io.carillon.api.access.Login;
 import io.carillon.api.text.TextFile;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.GetClusterRequest;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
@@ -44,8 +47,11 @@ final class Token {
      */
     private static Optional<String> local(Channel plain) {
         LocalPeer peer = new LocalPeer();
+        Metadata probe = new Metadata();
+        probe.put(Login.PROBE, "1");
         try {
             ClusterServiceGrpc.newBlockingStub(ClientInterceptors.intercept(plain, peer))
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(probe))
                     .getCluster(GetClusterRequest.getDefaultInstance());
             return Optional.empty();
         } catch (StatusRuntimeException e) {

@@ -140,11 +140,12 @@ public final class GrpcLinks implements AutoCloseable {
     }
 
     /**
-     * Takes up changed certificate files, for new connections; to be called now and then. Blocks on
-     * the files: any thread but the links' own.
+     * Reloads the certificates for new connections. Blocks: any thread but the links' own.
+     *
+     * @throws LinkException if a file is invalid; the previous certificates stay in use
      */
-    public void refreshCertificates() {
-        credentials.refresh();
+    public LinkTls.Loaded reloadCertificates() throws LinkException {
+        return credentials.reload();
     }
 
     /** Gives all peers up, ends all connections and the thread; waits for that, ten seconds. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.cert.X509Certificate;
+import java.util.List;
 
 /**
  * The files with which nodes prove themselves to each other. Whoever has a certificate of the
@@ -24,6 +25,9 @@ public record LinkTls(Path certificate, Path privateKey, Path authority, Reader 
 
         X509Certificate[] authorities(Path file) throws IOException;
     }
+
+    /** The certificates in use: this node's chain and the trusted CAs. */
+    public record Loaded(List<X509Certificate> chain, List<X509Certificate> authorities) {}
 
     @Override
     public String toString() {

@@ -8,7 +8,6 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,15 +72,12 @@ class LinkTlsTest {
             a.to(b);
             assertNotNull(texts.next("node b at"));
             files("b", authority);
-            for (Path each : new Path[] {wrong.certificate(), wrong.privateKey()}) {
-                Files.setLastModifiedTime(each, FileTime.fromMillis(1_000));
-            }
-            b.grpc.refreshCertificates();
+            b.grpc.reloadCertificates();
             a.expect("up b 1");
             // What is no good is not taken up.
             Files.writeString(wrong.certificate(), "nonsense");
-            b.grpc.refreshCertificates();
-            assertNotNull(texts.next("keep their old certificate"));
+            Files.writeString(wrong.authority(), authority().getCertificatePEM());
+            assertThrows(LinkException.class, b.grpc::reloadCertificates);
             b.to(a);
             b.expect("up a 1");
         }

@@ -1,4 +1,4 @@
-package io.carillon.api.server;
+package io.carillon.api.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

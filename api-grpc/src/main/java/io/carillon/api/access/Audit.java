@@ -1,39 +1,43 @@
-package io.carillon.api.server;
+package io.carillon.api.access;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
-import io.carillon.api.Refused;
-import io.carillon.api.access.Caller;
+import io.carillon.api.v1.PublishBatchRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.MarkerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Writes a line for each call that needs more than the role to read: who, what, and how it ended;
- * and for those of callers whom nobody knows, who may cause as many as they like: so some are left
- * out. What a message carries is never in it: payloads, correlation data, user properties.
+ * Logs every refused call and every call that needs more than the read role: who, what, and the
+ * outcome. Never logs payloads, correlation data or user properties.
  */
-final class Audit {
+public final class Audit {
     /** A name of its own, by which its lines are found in a log of JSON. */
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.server.Audit");
 
     /** Lines with it are not left out when there are many. */
     private static final Marker AUDIT = MarkerFactory.getMarker("AUDIT");
 
+    /** Not rate-limited either, but anyone can cause them: a stalled log drops these first. */
+    private static final Marker REFUSAL = MarkerFactory.getMarker("REFUSAL");
+
     private static final int TEXT_LENGTH_MAX = 200;
+    private static final int TOPICS_MAX = 20;
 
     private Audit() {}
 
-    static void write(
+    public static void write(
             Caller caller, MethodDescriptor<?, ?> method, MessageOrBuilder request, Status end) {
         LOG.atInfo()
                 .addMarker(AUDIT)
@@ -47,19 +51,35 @@ final class Audit {
                 .log();
     }
 
-    static void refused(MethodDescriptor<?, ?> method, String address, Refused reason) {
-        LOG.atWarn()
-                .setMessage("{} is refused: {}")
-                .addArgument(method.getBareMethodName())
-                .addArgument(reason.getMessage())
-                .addKeyValue("from", address)
-                .addKeyValue("outcome", reason.code())
-                .log();
+    /**
+     * Logs a request that did not reach its service.
+     *
+     * @param caller null unless it has authenticated
+     */
+    public static void refused(
+            String call, @Nullable Caller caller, String address, String outcome, String reason) {
+        LoggingEventBuilder line = LOG.atWarn().addMarker(REFUSAL);
+        if (caller != null) {
+            line = line.addKeyValue("by", caller.name()).addKeyValue("role", caller.role());
+        }
+        line.addKeyValue("from", address)
+                .addKeyValue("outcome", outcome)
+                .log("{} is refused: {}", shorten(call), reason);
     }
 
     /** The fields that are set, without what may be part of a payload. */
     static String describe(MessageOrBuilder request) {
         List<String> fields = new ArrayList<>();
+        if (request instanceof PublishBatchRequest batch) {
+            fields.add("messages=" + batch.getMessagesCount());
+            fields.add(
+                    "topics="
+                            + batch.getMessagesList().stream()
+                                    .map(each -> text(each.getTopic()))
+                                    .distinct()
+                                    .limit(TOPICS_MAX)
+                                    .toList());
+        }
         for (Map.Entry<FieldDescriptor, Object> field : request.getAllFields().entrySet()) {
             if (isShown(field.getKey())) {
                 fields.add(field.getKey().getName() + "=" + text(field.getValue()));
@@ -75,10 +95,12 @@ final class Audit {
     private static String text(Object value) {
         return switch (value) {
             case Message message -> describe(message);
-            case String text when text.length() > TEXT_LENGTH_MAX ->
-                    "'" + text.substring(0, TEXT_LENGTH_MAX) + "…'";
-            case String text -> "'" + text + "'";
+            case String text -> "'" + shorten(text) + "'";
             default -> value.toString();
         };
+    }
+
+    private static String shorten(String text) {
+        return text.length() > TEXT_LENGTH_MAX ? text.substring(0, TEXT_LENGTH_MAX) + "…" : text;
     }
 }

@@ -1,0 +1,51 @@
+package io.carillon.api.server;
+
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.access.Caller;
+import io.carillon.api.access.Role;
+import io.grpc.Context;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.util.Map;
+
+/** The permission for one call, which can be lost while the call is open. Any thread. */
+record CallPermission(
+        Caller caller, MethodDescriptor<?, ?> method, Role needed, AdminCounts counts) {
+    /** Absent for calls that need no credentials. */
+    static final Context.Key<CallPermission> CURRENT = Context.key("permission");
+
+    /** Editors truncate the token file before they rewrite it, which must not close streams. */
+    private static final Duration REWRITE_GRACE = Duration.ofMillis(500);
+
+    /** Checks the current credentials and role, and counts a refusal. */
+    void require() throws Refused {
+        try {
+            check();
+        } catch (Refused e) {
+            (e.code() == Code.UNAUTHENTICATED ? counts.unknown() : counts.notAllowed()).increment();
+            throw e;
+        }
+    }
+
+    /** The same for an open stream: blocks briefly and checks again before it refuses. */
+    void confirm() throws Refused, InterruptedException {
+        try {
+            check();
+        } catch (Refused _) {
+            Thread.sleep(REWRITE_GRACE);
+            require();
+        }
+    }
+
+    private void check() throws Refused {
+        Role role = caller.credentials().currentRole();
+        if (!role.includes(needed)) {
+            throw new Refused(
+                    Code.PERMISSION_DENIED,
+                    "%s has the role %s, and this call of %s needs %s"
+                            .formatted(caller.name(), role, method.getBareMethodName(), needed),
+                    Map.of("role", role.toString(), "needed", needed.toString()));
+        }
+    }
+}

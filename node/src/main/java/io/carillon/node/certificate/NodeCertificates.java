@@ -1,0 +1,122 @@
+package io.carillon.node.certificate;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.net.listen.Listeners;
+import io.carillon.net.listen.Listeners.Reloaded;
+import io.carillon.pem.LoadedCertificates;
+import io.carillon.watch.FileWatch;
+import io.carillon.watch.Reloadable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Every certificate of a node: reloads them on change or on request, and tracks their expiry. */
+@AnyThread
+public final class NodeCertificates implements Reloadable, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
+    private static final long POLL_MILLIS = 1_000;
+
+    /** Reads the files of one endpoint and puts them to use, or fails and changes nothing. */
+    @FunctionalInterface
+    public interface Loader {
+        LoadedCertificates load() throws IOException;
+    }
+
+    private final ScheduledExecutorService timer;
+    private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
+    private final List<FileWatch> watches = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Listeners listeners;
+
+    public NodeCertificates(ScheduledExecutorService timer) {
+        this.timer = timer;
+    }
+
+    /**
+     * Loads the files now and whenever they change.
+     *
+     * @param name the configuration section that names them
+     */
+    public void watch(String name, List<Path> files, Loader loader) {
+        Endpoint endpoint = new Endpoint(name, loader);
+        watches.add(FileWatch.start(files, timer, POLL_MILLIS, endpoint::reload));
+        endpoint.reload();
+        endpoints.add(endpoint);
+    }
+
+    /** Adds the listeners, which watch their own files. */
+    public void include(Listeners open) {
+        listeners = open;
+    }
+
+    /** Reloads all certificates and returns the result for each endpoint. Blocks. */
+    public List<Reloaded> reloadAll() {
+        Listeners open = listeners;
+        List<Reloaded> results =
+                new ArrayList<>(open == null ? List.of() : open.reloadCertificates());
+        endpoints.forEach(each -> results.add(each.reload()));
+        return results;
+    }
+
+    @Override
+    public void reload() {
+        reloadAll();
+    }
+
+    /** The expiry of each endpoint's chain, and of its CAs under NAME.ca. Does not block. */
+    public Map<String, Instant> expiries() {
+        Map<String, LoadedCertificates> all = new HashMap<>();
+        Listeners open = listeners;
+        if (open != null) {
+            open.certificates()
+                    .forEach((name, loaded) -> all.put("listeners." + name + ".tls", loaded));
+        }
+        endpoints.forEach(each -> all.put(each.name, each.loaded));
+        Map<String, Instant> expiries = new HashMap<>();
+        all.forEach(
+                (name, loaded) -> {
+                    loaded.chainExpiry().ifPresent(end -> expiries.put(name, end));
+                    loaded.authorityExpiry().ifPresent(end -> expiries.put(name + ".ca", end));
+                });
+        return expiries;
+    }
+
+    @Override
+    public void close() {
+        watches.forEach(FileWatch::close);
+    }
+
+    private static final class Endpoint {
+        private final String name;
+        private final Loader loader;
+        private volatile LoadedCertificates loaded = LoadedCertificates.NONE;
+
+        Endpoint(String name, Loader loader) {
+            this.name = name;
+            this.loader = loader;
+        }
+
+        synchronized Reloaded reload() {
+            try {
+                loaded = loader.load();
+                LOG.info("loaded the certificates of {}, valid until {}", name, expiry());
+                return new Reloaded(name, expiry(), null);
+            } catch (IOException e) {
+                LOG.error("cannot reload the certificates of {}: {}", name, e.getMessage());
+                return new Reloaded(name, expiry(), e.getMessage());
+            }
+        }
+
+        private Instant expiry() {
+            return loaded.chainExpiry().or(loaded::authorityExpiry).orElse(Instant.EPOCH);
+        }
+    }
+}
