@@ -46,7 +46,7 @@ public final class Mosquitto implements AutoCloseable {
         }
         lines.add("persistence true");
         lines.add("persistence_location " + folder + "/");
-        lines.add("max_queued_messages 0");
+        lines.addFirst("max_queued_messages 0");
         lines.add("log_type all");
         // As root it would become another user, who can't write here.
         lines.add("user " + System.getProperty("user.name"));

@@ -2,14 +2,18 @@ package io.carillon.api.cli;
 
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.importer.ConfigFolder;
+import io.carillon.api.cli.importer.Findings;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.StateUpload;
 import io.carillon.api.cli.importer.emqx.EmqxImport;
 import io.carillon.api.cli.importer.mosquitto.MosquittoImport;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.v1.ImportReport;
+import io.carillon.api.v1.ImportResult;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,6 +28,7 @@ import picocli.CommandLine.ParentCommand;
         description = "Brings over the configuration, users and state of another broker.")
 final class ImportCommand {
     private static final int NAMES_SHOWN = 3;
+    private static final int ACCESS_NAMES_SHOWN = 8;
 
     @ParentCommand Carillonctl ctl;
 
@@ -45,6 +50,14 @@ final class ImportCommand {
                 description =
                         "Call no broker: leave sessions, retained messages and bans for later.")
         boolean noState;
+
+        @Option(
+                names = "--ignore-option",
+                paramLabel = "NAME",
+                split = ",",
+                description =
+                        "Import without this untranslatable or unknown option, although clients may gain access; may be repeated.")
+        Set<String> ignored = new HashSet<>();
     }
 
     @Command(description = "Reads mosquitto.conf, the files that it names, and mosquitto.db.")
@@ -59,8 +72,18 @@ final class ImportCommand {
                             description =
                                     "Leave out this session, such as that of a bridge; may be repeated.")
                     @Nullable List<String> skipped,
+            @Option(
+                            names = "--mosquitto-version",
+                            paramLabel = "2.0|2.1",
+                            defaultValue = "",
+                            description =
+                                    "The version whose defaults and ACL semantics apply; inferred from the files if omitted.")
+                    String version,
             @Mixin Steps steps) {
-        run(MosquittoImport.read(folder, skipped == null ? List.of() : skipped), steps);
+        run(
+                MosquittoImport.read(
+                        folder, skipped == null ? List.of() : skipped, steps.ignored, version),
+                steps);
     }
 
     @Command(description = "Reads what 'emqx ctl data export' has written.")
@@ -70,37 +93,59 @@ final class ImportCommand {
                             description = "The .tar.gz of EMQX 5, or the .json of 4.3 and 4.4.")
                     Path file,
             @Mixin Steps steps) {
-        run(EmqxImport.read(file), steps);
+        run(EmqxImport.read(file, steps.ignored), steps);
     }
 
     private void run(ImportPlan plan, Steps steps) {
         ConfigFolder.write(plan, steps.out, steps.dryRun);
+        boolean refused = plan.findings().refusals() > 0;
         if (steps.noState || !plan.hasState()) {
             StateUpload.skip(plan);
-        } else {
+        } else if (!refused) {
             new StateUpload(ctl.calls(), plan, steps.dryRun).run();
         }
         ImportReport report = plan.findings().report(steps.dryRun);
         Table table = new Table("OUTCOME", "KIND", "COUNT", "!WHICH", "!WHY");
         for (ImportReport.Line line : report.getLinesList()) {
+            boolean access = line.getGainsAccess() || line.getLosesAccess();
+            int shown =
+                    line.getKind().equals("setting")
+                            ? line.getNamesCount()
+                            : access ? ACCESS_NAMES_SHOWN : NAMES_SHOWN;
             String names =
-                    line.getNamesList().stream()
-                            .limit(NAMES_SHOWN)
-                            .collect(Collectors.joining(", "));
+                    line.getNamesList().stream().limit(shown).collect(Collectors.joining(", "));
             table.row(
-                    line.getOutcome(),
+                    access ? effect(line) : line.getOutcome(),
                     line.getKind(),
                     line.getCount(),
-                    line.getCount() > NAMES_SHOWN ? names + ", …" : names,
+                    line.getNamesCount() > shown || line.getNamesCount() == Findings.NAMES_MAX
+                            ? names + ", …"
+                            : names,
                     line.getReason());
         }
         ctl.out().show(report, table);
         if (steps.dryRun) {
             ctl.out().note("A dry run: nothing was changed.");
         }
+        if (refused) {
+            String options =
+                    report.getLinesList().stream()
+                            .filter(line -> line.getOutcome() == ImportResult.Outcome.REFUSED)
+                            .flatMap(line -> line.getNamesList().stream())
+                            .distinct()
+                            .collect(Collectors.joining(", "));
+            throw new Problem(
+                    "nothing was imported, because these options can't be translated safely: "
+                            + options
+                            + "; see the refused lines, or override with --ignore-option");
+        }
         if (plan.findings().refusals() > 0) {
             throw new Problem(
                     "some of it is refused: mend the causes above, and run the command again");
         }
+    }
+
+    private static String effect(ImportReport.Line line) {
+        return line.getGainsAccess() ? "gains access" : "loses access";
     }
 }

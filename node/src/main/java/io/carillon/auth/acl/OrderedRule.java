@@ -81,6 +81,9 @@ record OrderedRule(
             return false;
         }
         String topic = own.startsWith("$share/") ? request.written() : request.topic();
+        if (match != Match.EXACT && topic.equals("#")) {
+            topic = "+/#"; // the same topics, since each has a first level
+        }
         return switch (match) {
             case EXACT -> own.equals(topic);
             case FILTER -> covers(own, topic);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,24 @@ final class YamlFileTest {
     void isRefusedWithItsLine(String yaml) {
         String problems = problems(yaml);
         assertTrue(problems.startsWith("acl.yaml, line "), problems);
+    }
+
+    @Test
+    void aMistakeInAFirstMatchRuleIsNeverIgnored() {
+        for (String rule :
+                List.of(
+                        "deny: read",
+                        "deny: connect, topics: a",
+                        "deny: receive, qos: 1",
+                        "allow: publish, qos: 3",
+                        "allow: all, maxQos: 1",
+                        "allow: all, topics: []",
+                        "allow: all, when: never")) {
+            assertThrows(
+                    AclException.class,
+                    () -> YamlFile.read("acl.yaml", "order: first-match\nrules: [{" + rule + "}]"),
+                    rule);
+        }
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +26,10 @@ public final class ConfigFolder {
 
     /** Without a folder it only says that nothing is written. */
     public static void write(ImportPlan plan, @Nullable Path folder, boolean dryRun) {
+        // Importing only the state grants no access, so nothing is refused then.
+        if (plan.restrictions().report(folder == null ? Outcome.LEFT_OUT : Outcome.REFUSED)) {
+            return;
+        }
         Path absolute = (folder == null ? Path.of("") : folder).toAbsolutePath().normalize();
         texts(plan, absolute)
                 .forEach(
@@ -45,13 +48,10 @@ public final class ConfigFolder {
 
     private static Map<String, String> texts(ImportPlan plan, Path folder) {
         Map<String, ImportPlan.GeneratedFile> files = new LinkedHashMap<>(plan.files());
-        if (!plan.users().isEmpty()) {
-            String lines =
-                    plan.users().entrySet().stream()
-                            .map(user -> user.getKey() + ":" + user.getValue() + "\n")
-                            .sorted()
-                            .collect(Collectors.joining());
-            files.put("auth.passwords.file", new ImportPlan.GeneratedFile("users", lines));
+        if (!plan.users().hashes().isEmpty()) {
+            files.put(
+                    "auth.passwords.file",
+                    new ImportPlan.GeneratedFile("users", plan.users().text()));
         }
         Map<String, String> texts = new TreeMap<>();
         Map<String, Object> settings = new TreeMap<>(plan.settings());
@@ -96,7 +96,13 @@ public final class ConfigFolder {
                         Outcome.KEPT,
                         same
                                 ? "it is there already"
-                                : "it is there and differs; remove it to have it written anew");
+                                : "it is there and differs; remove it to have it written again");
+                if (!same) {
+                    findings.gains(
+                            KIND,
+                            name,
+                            "the existing file is kept and may allow more than the old broker");
+                }
                 return;
             }
             if (!dryRun) {

@@ -8,9 +8,16 @@ import java.util.Map;
 
 /** What comes over and what does not: a line for each kind of thing, outcome and reason. */
 public final class Findings {
-    private static final int NAMES_MAX = 100;
+    public static final int NAMES_MAX = 100;
 
-    private record Key(String kind, Outcome outcome, String reason) {}
+    /** The effect on clients, in the order of the report. */
+    private enum Effect {
+        GAINS,
+        LOSES,
+        NONE
+    }
+
+    private record Key(String kind, Outcome outcome, String reason, Effect effect) {}
 
     private final Map<Key, ImportReport.Line.Builder> lines = new LinkedHashMap<>();
     private long refusals;
@@ -28,28 +35,49 @@ public final class Findings {
         add(kind, name, Outcome.LEFT_OUT, reason);
     }
 
+    /** Clients can, or might, do more than at the old broker. */
+    public void gains(String kind, String name, String how) {
+        add(new Key(kind, Outcome.CHANGED, how, Effect.GAINS), name, 1);
+    }
+
+    /** It is imported in a stricter form. */
+    public void loses(String kind, String name, String how) {
+        add(new Key(kind, Outcome.CHANGED, how, Effect.LOSES), name, 1);
+    }
+
+    /** It is left out, and clients that rely on it lose access. */
+    public void dropped(String kind, String name, String reason) {
+        add(new Key(kind, Outcome.LEFT_OUT, reason, Effect.LOSES), name, 1);
+    }
+
     void add(String kind, String name, Outcome outcome, String reason) {
         add(kind, name, outcome, reason, 1);
     }
 
     /** Counts several things under one name, such as the messages of a client. */
     void add(String kind, String name, Outcome outcome, String reason, long count) {
+        add(new Key(kind, outcome, reason, Effect.NONE), name, count);
+    }
+
+    private void add(Key key, String name, long count) {
         if (count == 0) {
             return;
         }
         ImportReport.Line.Builder line =
                 lines.computeIfAbsent(
-                        new Key(kind, outcome, reason),
+                        key,
                         _ ->
                                 ImportReport.Line.newBuilder()
-                                        .setKind(kind)
-                                        .setOutcome(outcome)
-                                        .setReason(reason));
+                                        .setKind(key.kind())
+                                        .setOutcome(key.outcome())
+                                        .setReason(key.reason())
+                                        .setGainsAccess(key.effect() == Effect.GAINS)
+                                        .setLosesAccess(key.effect() == Effect.LOSES));
         line.setCount(line.getCount() + count);
         if (line.getNamesCount() < NAMES_MAX && !line.getNamesList().contains(name)) {
             line.addNames(name);
         }
-        refusals += outcome == Outcome.REFUSED ? count : 0;
+        refusals += key.outcome() == Outcome.REFUSED ? count : 0;
     }
 
     /** How many things can come over once a cause is mended. */
@@ -61,9 +89,12 @@ public final class Findings {
         return ImportReport.newBuilder()
                 .setDryRun(dryRun)
                 .addAllLines(
-                        lines.values().stream()
-                                .map(ImportReport.Line.Builder::build)
-                                .sorted(Comparator.comparingInt(ImportReport.Line::getOutcomeValue))
+                        lines.entrySet().stream()
+                                .sorted(
+                                        Map.Entry.comparingByKey(
+                                                Comparator.comparing(Key::effect)
+                                                        .thenComparing(Key::outcome)))
+                                .map(line -> line.getValue().build())
                                 .toList())
                 .build();
     }

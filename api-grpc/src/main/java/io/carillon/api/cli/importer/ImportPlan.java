@@ -1,6 +1,5 @@
 package io.carillon.api.cli.importer;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.api.v1.Ban;
 import io.carillon.api.v1.ImportedMessage;
 import io.carillon.api.v1.ImportedSession;
@@ -8,20 +7,20 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** All that was read of another broker, in Carillon's terms. Readers add to its collections. */
 public final class ImportPlan {
-    private static final int USER_LENGTH_MAX = 1_024;
 
     private final Findings findings = new Findings();
     private final Map<String, Object> settings = new LinkedHashMap<>();
     private final Map<String, GeneratedFile> files = new LinkedHashMap<>();
-    private final Map<String, String> users = new LinkedHashMap<>();
+    private final UserFile users = new UserFile(findings);
+    private final Restrictions restrictions;
     private final List<ImportedSession> sessions = new ArrayList<>();
     private final List<ImportedMessage> retained = new ArrayList<>();
     private final List<Ban> bans = new ArrayList<>();
@@ -29,6 +28,15 @@ public final class ImportPlan {
 
     /** A file beside the configuration. */
     public record GeneratedFile(String name, String text) {}
+
+    /** A plan that does not enforce the {@code ignoredOptions}. */
+    public ImportPlan(Set<String> ignoredOptions) {
+        restrictions = new Restrictions(findings, ignoredOptions);
+    }
+
+    public Restrictions restrictions() {
+        return restrictions;
+    }
 
     public Findings findings() {
         return findings;
@@ -44,9 +52,9 @@ public final class ImportPlan {
         return files;
     }
 
-    /** Hashes by user. */
-    public Map<String, String> users() {
-        return Collections.unmodifiableMap(users);
+    /** The users of a broker that has one user database. */
+    public UserFile users() {
+        return users;
     }
 
     /** Sessions with their whole queues. */
@@ -64,25 +72,6 @@ public final class ImportPlan {
 
     public boolean hasState() {
         return !sessions.isEmpty() || !retained.isEmpty() || !bans.isEmpty();
-    }
-
-    /** Adds a user, if a line of the password file can hold it. */
-    public void addUser(String name, String hash) {
-        if (name.isEmpty()
-                || name.length() > USER_LENGTH_MAX
-                || name.startsWith("#")
-                || name.contains(":")
-                || !name.equals(TextFile.strip(name))
-                || (name + hash).chars().anyMatch(Character::isISOControl)) {
-            findings.leftOut(
-                    "user",
-                    name,
-                    "a name has no colon, control character or blank at its ends, and no # in front");
-        } else if (users.putIfAbsent(name, hash) == null) {
-            findings.imported("user", name);
-        } else if (!hash.equals(users.get(name))) {
-            findings.changed("user", name, "has several passwords; only the first counts");
-        }
     }
 
     /** The state is that of these bytes: the broker remembers an import by their digest. */

@@ -1,6 +1,7 @@
 package io.carillon.api.cli.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.api.v1.ImportResult;
 import io.carillon.auth.Identity;
@@ -15,9 +16,14 @@ import io.carillon.config.ConfigReader;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.node.Broker;
+import io.carillon.node.FileCheck;
+import io.carillon.node.deployment.StartException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,15 +53,52 @@ public record Imported(ImportPlan plan, Path folder) {
                 .config();
     }
 
-    public boolean logsIn(String user, String password) throws PasswordFileException {
-        return PasswordFile.open(folder.resolve("users")).users().find(user).isPresent()
-                && PasswordHash.parse(Objects.requireNonNull(plan.users().get(user)))
-                        .matches(password.getBytes(UTF_8));
+    /** Runs {@code --check} and starts a node, with each listener on a free port. */
+    public Broker start() throws ConfigException, StartException {
+        assertEquals(0, FileCheck.run(config(), System.out, System.err));
+        List<String> sets =
+                new ArrayList<>(
+                        List.of(
+                                "admin.enabled=false",
+                                "http.enabled=false",
+                                "node.eventLoops=1",
+                                "auth.passwords.failuresMax=1000"));
+        config().listeners()
+                .keySet()
+                .forEach(name -> sets.add("listeners." + name + ".bind=127.0.0.1:0"));
+        Broker broker =
+                Broker.startInMemory(
+                        new ConfigReader(Map.of(), "host")
+                                .read(Optional.of(folder.resolve("carillon.yaml")), sets));
+        broker.serving().join();
+        return broker;
+    }
+
+    /** The names in the report's lines of that kind that announce a loss of access. */
+    public List<String> losses(String kind) {
+        return plan.findings().report(false).getLinesList().stream()
+                .filter(line -> line.getLosesAccess() && line.getKind().equals(kind))
+                .flatMap(line -> line.getNamesList().stream())
+                .toList();
+    }
+
+    public boolean logsIn(String user, String password) throws PasswordFileException, IOException {
+        if (PasswordFile.open(folder.resolve("users")).users().find(user).isEmpty()) {
+            return false;
+        }
+        String line =
+                Files.readAllLines(folder.resolve("users")).stream()
+                        .filter(each -> each.startsWith(user + ":"))
+                        .findFirst()
+                        .orElseThrow();
+        return PasswordHash.parse(line.substring(user.length() + 1))
+                .matches(password.getBytes(UTF_8));
     }
 
     public AclFile rules() throws AclException {
         return AclFile.open(
-                folder.resolve(Objects.requireNonNull(plan.files().get("acl.file")).name()));
+                folder.resolve(Objects.requireNonNull(plan.files().get("acl.file")).name()),
+                plan.settings().containsKey("acl.mosquittoSemantics"));
     }
 
     public boolean mayPublish(@Nullable String user, String topic) throws AclException {

@@ -1,21 +1,31 @@
 package io.carillon.api.cli.importer.acl;
 
-import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A rule about one action and one filter.
+ * A rule of a first-match ACL.
  *
- * @param maxQos the highest QoS that it allows
- * @param retain whether it allows retained messages
+ * @param filter null for every topic, including those that begin with {@code $}
+ * @param options further keys of the rule, with their values as YAML
  */
 public record AccessRule(
-        Who who, boolean allows, Action action, String filter, int maxQos, boolean retain) {
-    /** What a client does with a topic. */
+        Who who,
+        boolean allows,
+        Action action,
+        @Nullable String filter,
+        Map<String, String> options) {
+    /** What a client attempts. */
     public enum Action {
+        CONNECT("connect"),
         PUBLISH("publish"),
-        SUBSCRIBE("subscribe");
+        SUBSCRIBE("subscribe"),
+        RECEIVE("receive"),
+        UNSUBSCRIBE("unsubscribe");
 
-        /** As in a file of rules. */
         final String word;
 
         Action(String word) {
@@ -23,67 +33,56 @@ public record AccessRule(
         }
     }
 
-    /**
-     * The clients that a rule is about.
-     *
-     * @param user empty for any
-     * @param client empty for any
-     * @param anonymous true for only those without a user name
-     */
-    public record Who(String user, String client, boolean anonymous) {
-        public static final Who EVERYBODY = new Who("", "", false);
-        public static final Who ANONYMOUS = new Who("", "", true);
-
-        public static Who ofUser(String name) {
-            return new Who(name, "", false);
-        }
-
-        public static Who ofClient(String id) {
-            return new Who("", id, false);
-        }
-
-        boolean includes(Who other) {
-            return (user.isEmpty() || user.equals(other.user))
-                    && (client.isEmpty() || client.equals(other.client))
-                    && (!anonymous || other.anonymous);
-        }
-
-        boolean meets(Who other) {
-            return (user.isEmpty()
-                            ? !anonymous || other.user.isEmpty()
-                            : !other.anonymous && (other.user.isEmpty() || user.equals(other.user)))
-                    && (client.isEmpty() || other.client.isEmpty() || client.equals(other.client));
-        }
+    public AccessRule(Who who, boolean allows, Action action, @Nullable String filter) {
+        this(who, allows, action, filter, Map.of());
     }
 
-    public AccessRule(Who who, boolean allows, Action action, String filter) {
-        this(who, allows, action, filter, 2, true);
+    public AccessRule withWho(Who other) {
+        return new AccessRule(other, allows, action, filter, options);
     }
 
-    /** What stands for "allow all else": {@code #} leaves out the topics that begin with a $. */
-    public static List<AccessRule> allowAll(Who who, Action action) {
-        return List.of(
-                new AccessRule(who, true, action, "#"),
-                new AccessRule(who, true, action, "$SYS/#"));
+    public AccessRule withFilter(@Nullable String other) {
+        return new AccessRule(who, allows, action, other, options);
     }
 
-    boolean covers(AccessRule other) {
-        return action == other.action
-                && who.includes(other.who)
-                && Filters.covers(filter, other.filter);
+    /** Matches only a filter with the same text. */
+    public AccessRule exact() {
+        return verbatim().with("match", "exact");
     }
 
-    boolean meets(AccessRule other) {
-        return action == other.action
-                && who.meets(other.who)
-                && Filters.overlap(filter, other.filter);
+    /** A leading wildcard also matches topics that begin with {@code $}. */
+    public AccessRule includingDollar() {
+        return filter != null && Filters.startsWithWildcard(filter)
+                ? with("match", "including-dollar")
+                : this;
     }
 
-    /** For people. */
+    /** What looks like a placeholder is plain text. */
+    public AccessRule verbatim() {
+        return filter != null && Placeholders.occurIn(filter)
+                ? with("placeholders", "false")
+                : this;
+    }
+
+    public AccessRule when(String condition) {
+        return with("when", condition);
+    }
+
+    public AccessRule atQos(Set<Long> levels) {
+        return with("qos", new TreeSet<>(levels).toString());
+    }
+
+    private AccessRule with(String key, String value) {
+        Map<String, String> more = new TreeMap<>(options);
+        more.put(key, value);
+        return new AccessRule(who, allows, action, filter, more);
+    }
+
+    /** For the report. */
     public String text() {
-        String whom =
-                (who.user.isEmpty() ? "" : " for user " + who.user)
-                        + (who.client.isEmpty() ? "" : " for client " + who.client);
-        return (allows ? "allow " : "deny ") + action.word + " " + filter + whom;
+        return (allows ? "allow " : "deny ")
+                + action.word
+                + (filter == null ? "" : " " + filter)
+                + who.text();
     }
 }

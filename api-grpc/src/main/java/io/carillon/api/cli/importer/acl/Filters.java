@@ -1,18 +1,14 @@
 package io.carillon.api.cli.importer.acl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Topic filters as sets of topics. A level with a placeholder, such as {@code %u}, is one that is
- * not known.
- */
+/** Topic filters as sets of topics. */
 public final class Filters {
-    private static final Pattern PLACEHOLDER = Pattern.compile("%[uc]|\\$\\{[^}]*}");
 
     private Filters() {}
 
@@ -26,7 +22,9 @@ public final class Filters {
                 return false;
             }
         }
-        return !filter.isEmpty() && filter.indexOf('\0') < 0 && !filter.startsWith("$share/");
+        return !filter.isEmpty()
+                && filter.indexOf('\0') < 0
+                && filter.getBytes(UTF_8).length <= 65_535;
     }
 
     public static boolean hasWildcard(String filter) {
@@ -38,20 +36,12 @@ public final class Filters {
         return narrow.equals(intersection(wide, narrow));
     }
 
-    /** True if some topic may be matched by both. */
-    static boolean overlap(String one, String other) {
-        return intersection(widened(one), widened(other)) != null;
-    }
-
-    /** The filter with {@code +} for each level that has a placeholder. */
-    public static String widened(String filter) {
-        return Arrays.stream(levels(filter))
-                .map(level -> PLACEHOLDER.matcher(level).find() ? "+" : level)
-                .collect(Collectors.joining("/"));
+    public static boolean startsWithWildcard(String filter) {
+        return filter.startsWith("+") || filter.startsWith("#");
     }
 
     /** The filter of the topics that both match for sure; null if there are none. */
-    public static @Nullable String intersection(String one, String other) {
+    private static @Nullable String intersection(String one, String other) {
         if (isReserved(one) != isReserved(other)) {
             return null;
         } // [MQTT-4.7.2-1]
@@ -76,7 +66,7 @@ public final class Filters {
     }
 
     private static boolean isReserved(String filter) {
-        return filter.startsWith("$") && !filter.startsWith("${");
+        return filter.startsWith("$");
     }
 
     private static String[] levels(String filter) {

@@ -1,7 +1,4 @@
-/**
- * Turns access rules of which the first that matches decides into Carillon's, of which a denial
- * wins.
- */
+/** Writes other brokers' access rules as a first-match ACL. */
 @NullMarked
 package io.carillon.api.cli.importer.acl;
 

@@ -102,7 +102,7 @@ final class Archive {
     void reportRest(Findings findings) {
         tables.keySet().forEach(table -> findings.leftOut("table", table, "is not read"));
         config.keySet().stream()
-                .filter(key -> !key.equals("authentication") && !key.equals("authorization"))
+                .filter(key -> !List.of("authentication", "authorization", "mqtt").contains(key))
                 .forEach(
                         key ->
                                 findings.leftOut(

@@ -3,6 +3,7 @@ package io.carillon.api.cli.importer.emqx;
 import com.google.gson.JsonObject;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Json;
+import io.carillon.api.cli.importer.Restrictions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +23,28 @@ final class Authentication {
                         ? List.of(one)
                         : Json.objects(config, "authentication");
         Optional<JsonObject> builtIn = Optional.empty();
+        List<String> earlier = new ArrayList<>();
         for (JsonObject each : chain) {
             String name = Json.text(each, "mechanism") + ":" + Json.text(each, "backend");
+            boolean enabled = Json.flag(each, "enable", true);
+            if (enabled) {
+                plan.settings().put("auth.allowAnonymous", false);
+            }
             if (name.equals("password_based:built_in_database")) {
                 builtIn = Optional.of(each);
-            } else {
+                if (enabled) {
+                    classify(each, earlier, plan.restrictions());
+                }
+            } else if (enabled) {
                 plan.findings()
-                        .leftOut(
+                        .dropped(
                                 "authenticator",
                                 name,
-                                "set it up anew: see auth.jwt and auth.http");
+                                "its clients can't log in until you set up auth.jwt or auth.http");
+                // These two pass on a client that sends a plain password.
+                if (!name.startsWith("jwt:") && !name.startsWith("scram:")) {
+                    earlier.add(name);
+                }
             }
         }
         List<Term> records = archive.take("emqx_authn_mnesia");
@@ -47,9 +60,10 @@ final class Authentication {
         for (Term record : records) {
             String user = record.at(1).at(1).text();
             if (!record.at(1).at(0).text().equals("mqtt:global")
-                    || !Json.flag(settings, "enable", true)) {
+                    || !Json.flag(settings, "enable", true)
+                    || (builtIn.isEmpty() && !chain.isEmpty())) {
                 plan.findings()
-                        .leftOut(
+                        .dropped(
                                 "user",
                                 user,
                                 "is of one listener, of a gateway, or of an authenticator that is off");
@@ -64,10 +78,28 @@ final class Authentication {
                             user,
                             record.at(3).bytes(),
                             record.at(2).text()));
-            if (record.at(4).is("true") && plan.users().containsKey(user)) {
+            if (record.at(4).is("true") && plan.users().hashes().containsKey(user)) {
                 superusers.add(user);
             }
         }
         return superusers;
+    }
+
+    private static void classify(
+            JsonObject builtIn, List<String> earlier, Restrictions restrictions) {
+        restrictions.requireKnown(
+                builtIn,
+                "authentication.",
+                "mechanism backend enable user_id_type password_hash_algorithm bootstrap_file bootstrap_type precondition");
+        if (!Json.text(builtIn, "precondition").isEmpty()) {
+            restrictions.refuse(
+                    "authentication.precondition", "limits who may log in, and has no equivalent");
+        }
+        if (!earlier.isEmpty()) {
+            restrictions.refuse(
+                    "authentication",
+                    String.join(", ", earlier)
+                            + " precedes the built-in database and may reject or restrict its users");
+        }
     }
 }

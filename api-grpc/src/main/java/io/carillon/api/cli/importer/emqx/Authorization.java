@@ -4,9 +4,10 @@ import com.google.gson.JsonObject;
 import io.carillon.api.cli.importer.Findings;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Json;
+import io.carillon.api.cli.importer.Restrictions;
 import io.carillon.api.cli.importer.acl.AccessRule;
 import io.carillon.api.cli.importer.acl.AccessRule.Action;
-import io.carillon.api.cli.importer.acl.AccessRule.Who;
+import io.carillon.api.cli.importer.acl.Who;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -16,57 +17,83 @@ import java.util.TreeSet;
 final class Authorization {
     private final RuleList rules;
     private final Findings findings;
+    private final Restrictions restrictions;
 
-    private Authorization(Findings findings) {
-        this.rules = new RuleList(findings);
-        this.findings = findings;
+    Authorization(RuleList rules, ImportPlan plan) {
+        this.rules = rules;
+        this.findings = plan.findings();
+        this.restrictions = plan.restrictions();
     }
 
-    static void translate(Archive archive, List<String> superusers, ImportPlan plan) {
+    void translate(Archive archive, List<String> superusers) {
         JsonObject config = Json.object(archive.config(), "authorization");
         List<Term> table = archive.take("emqx_acl");
+        classify(config);
+        superusers.forEach(user -> rules.allowAll(Who.ofUser(user)));
         if (config.isEmpty() && table.isEmpty()) {
-            plan.findings()
-                    .leftOut(
-                            "access rule",
-                            "acl.conf",
-                            "is not in the export; without acl.file who is let in may do all");
+            rules.addShippedRules();
             return;
         }
-        Authorization reader = new Authorization(plan.findings());
-        superusers.forEach(user -> reader.rules.allowAll(Who.ofUser(user)));
         boolean whole = config.has("sources");
         if (!whole) {
-            reader.addTable(table);
+            addTable(table);
+            findings.dropped(
+                    "rule source",
+                    "authorization.sources",
+                    "is not in the export: add the rules of acl.conf to acl.yaml");
+            if (!table.isEmpty()) {
+                findings.gains(
+                        "rule source",
+                        "built_in_database",
+                        "is assumed to be enabled, and the first source");
+            }
         }
         for (JsonObject source : Json.objects(config, "sources")) {
             if (whole && Json.flag(source, "enable", true)) {
-                whole = reader.addSource(source, table);
+                whole = addSource(source, table);
             } else if (!whole) {
-                plan.findings()
-                        .leftOut(
-                                "rule source",
-                                Json.text(source, "type"),
-                                "comes behind one that is left out, and might allow what that forbids");
+                findings.dropped(
+                        "rule source",
+                        Json.text(source, "type"),
+                        "follows a source that is left out, and might allow what that denies");
             }
         }
-        if (!Json.text(config, "no_match").equals("deny")) {
+        if (List.of("", "allow").contains(Json.text(config, "no_match"))) {
             if (whole) {
-                reader.rules.allowAll(Who.EVERYBODY);
+                rules.allowAll(Who.EVERYBODY);
             } else {
-                plan.findings()
-                        .changed(
-                                "setting",
-                                "no_match",
-                                "not all rules are in the export, so what none allows is forbidden");
+                findings.loses(
+                        "setting",
+                        "no_match",
+                        "not all rules are in the export, so what none allows is denied");
             }
         }
-        reader.rules.addTo(plan);
+    }
+
+    /** The caches are irrelevant, and so is {@code include_mountpoint}: mountpoints are refused. */
+    private void classify(JsonObject config) {
+        restrictions.requireKnown(
+                config,
+                "authorization.",
+                "sources no_match deny_action cache node_cache include_mountpoint");
+        if (!List.of("", "allow", "deny").contains(Json.text(config, "no_match"))) {
+            findings.loses("setting", "no_match", "has an unknown value, which is taken as deny");
+        }
+        if (Json.text(config, "deny_action").equals("disconnect")) {
+            findings.changed(
+                    "setting",
+                    "deny_action",
+                    "a denied request fails, but the client stays connected");
+        }
     }
 
     /** False if the export does not have its rules. */
     private boolean addSource(JsonObject source, List<Term> table) {
         String type = Json.text(source, "type");
+        if (type.equals("built_in_database") || type.equals("file")) {
+            restrictions.requireKnown(
+                    source, "authorization.sources.", "type enable rules path max_rules");
+        }
         if (type.equals("built_in_database")) {
             addTable(table);
         } else if (type.equals("file") && source.has("rules")) {
@@ -74,7 +101,7 @@ final class Authorization {
             String text = Json.text(source, "rules").replaceAll("\\A~|~\\z", "");
             TextTerms.parse(text).forEach(this::addLine);
         } else {
-            findings.leftOut(
+            findings.dropped(
                     "rule source", type, "its rules are not in the export: add them to acl.yaml");
             return false;
         }
@@ -90,28 +117,26 @@ final class Authorization {
                 table.stream()
                         .sorted(Comparator.comparingLong(Authorization::kind).reversed())
                         .toList()) {
-            Who who =
-                    kind(record) == 0
-                            ? Who.EVERYBODY
-                            : new Who(
-                                    kind(record) == 1 ? record.at(1).at(1).text() : "",
-                                    kind(record) == 1 ? "" : record.at(1).at(1).text(),
-                                    false);
-            if (kind(record) != 0 && who.equals(Who.EVERYBODY)) {
-                continue;
-            } // an empty name is nobody's
+            Clients owner = kind(record) == 0 ? Clients.ALL : owner(record.at(1));
             for (Term rule : record.at(2).items()) {
                 // Later releases have a further condition on the client in the second place.
                 int size = rule.items().size();
-                boolean known = size == 3 || rule.at(1).is("all");
+                Clients clients = size == 3 ? owner : owner.and(Clients.of(rule.at(1)));
                 add(
                         rule.at(0),
-                        who,
-                        known,
+                        clients,
                         rule.at(Math.max(1, size - 2)),
                         List.of(rule.at(size - 1)));
             }
         }
+    }
+
+    private static Clients owner(Term key) {
+        long kind = key.at(0).number();
+        String name = key.at(1).text();
+        return kind == 1 || kind == 2
+                ? Clients.of(kind == 1 ? Who.ofUser(name) : Who.ofClient(name))
+                : Clients.UNKNOWN;
     }
 
     private static long kind(Term record) {
@@ -121,70 +146,57 @@ final class Authorization {
     /** {@code {allow, all}}, or {@code {allow, Who, Action, Topics}}. */
     private void addLine(Term line) {
         if (line.items().size() == 2 && line.at(1).is("all")) {
-            add(line.at(0), Who.EVERYBODY, true, line.at(1), List.of(line.at(1)));
+            add(line.at(0), Clients.ALL, line.at(1), List.of(line.at(1)));
             return;
-        }
-        Term who = line.at(1);
-        Who named = Who.EVERYBODY;
-        if (who instanceof Term.Tuple && who.at(1) instanceof Term.Binary name) {
-            named =
-                    switch (who.at(0).text()) {
-                        case "user", "username" -> Who.ofUser(name.text());
-                        case "client", "clientid" -> Who.ofClient(name.text());
-                        default -> Who.EVERYBODY;
-                    };
         }
         add(
                 line.at(0),
-                named,
-                who.is("all") || !named.equals(Who.EVERYBODY),
+                line.items().size() == 4 ? Clients.of(line.at(1)) : Clients.UNKNOWN,
                 line.at(2),
                 line.at(3) instanceof Term.Sequence topics ? topics.items() : List.of(line.at(3)));
     }
 
-    /**
-     * {@code known} is false if the rule is about only some of {@code who}, such as those of an
-     * address.
-     */
-    private void add(Term permission, Who who, boolean known, Term action, List<Term> topics) {
+    private void add(Term permission, Clients clients, Term action, List<Term> topics) {
         boolean allows = permission.is("allow");
         Set<Long> qos = new TreeSet<>();
         String retain = "all";
         for (Term option : action instanceof Term.Tuple ? action.at(1).items() : List.<Term>of()) {
             if (option.at(0).is("retain")) {
                 retain = option.at(1).text();
+            } else if (!option.at(0).is("qos")) {
+                restrictions.unknown("authorization.rules." + option.at(0).text());
             } else if (option.at(1) instanceof Term.Int level) {
                 qos.add(level.value());
             } else {
+                if (option.at(1).items().isEmpty()) {
+                    return; // no QoS matches
+                }
                 option.at(1).items().forEach(level -> qos.add(level.number()));
             }
         }
-        int maxQos = qos.isEmpty() ? 2 : Math.min(2, qos.size() - 1);
-        boolean fromZero = qos.stream().allMatch(level -> level <= maxQos);
-        boolean exact =
-                known
-                        && fromZero
-                        && (allows ? !retain.equals("true") : maxQos == 2 && retain.equals("all"));
+        if (!Set.of(0L, 1L, 2L).containsAll(qos) || !retain.matches("all|true|false")) {
+            throw new IllegalArgumentException("a rule has an invalid qos or retain condition");
+        }
         for (Action each :
                 RuleList.actions((action instanceof Term.Tuple ? action.at(0) : action).text())) {
             for (Term topic : topics) {
                 boolean literal = topic instanceof Term.Tuple; // {eq, Topic}
-                for (String filter :
-                        topic.is("all")
-                                ? List.of("#", "$SYS/#")
-                                : List.of((literal ? topic.at(1) : topic).text())) {
-                    AccessRule rule =
-                            allows
-                                    ? new AccessRule(
-                                            who,
-                                            true,
-                                            each,
-                                            filter,
-                                            maxQos,
-                                            !retain.equals("false"))
-                                    : new AccessRule(who, false, each, filter);
-                    rules.add(rule, literal, exact);
+                if (literal && !topic.at(0).is("eq")) {
+                    restrictions.unknown("authorization.rules." + topic.at(0).text());
                 }
+                AccessRule rule =
+                        new AccessRule(
+                                Who.EVERYBODY,
+                                allows,
+                                each,
+                                topic.is("all") ? null : (literal ? topic.at(1) : topic).text());
+                if (!qos.isEmpty() && qos.size() < 3) {
+                    rule = rule.atQos(qos);
+                }
+                if (each == Action.PUBLISH && !retain.equals("all")) {
+                    rule = rule.when(retain.equals("true") ? "retained" : "not-retained");
+                }
+                rules.add(rule, literal, clients);
             }
         }
     }

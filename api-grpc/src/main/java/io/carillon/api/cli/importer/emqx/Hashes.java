@@ -118,18 +118,18 @@ final class Hashes {
     static void addUser(ImportPlan plan, String user, boolean byClientId, Optional<String> hash) {
         if (byClientId) {
             plan.findings()
-                    .leftOut(
+                    .dropped(
                             "user",
                             user,
                             "logs in by client id; here a password belongs to a user name");
         } else if (hash.isEmpty()) {
             plan.findings()
-                    .leftOut(
+                    .dropped(
                             "user",
                             user,
                             "its kind of hash can't be checked here: carillonctl user add");
         } else {
-            plan.addUser(user, hash.get());
+            plan.users().add(user, hash.get());
         }
     }
 }

@@ -8,7 +8,8 @@ import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Json;
 import io.carillon.api.cli.importer.acl.AccessRule;
 import io.carillon.api.cli.importer.acl.AccessRule.Action;
-import io.carillon.api.cli.importer.acl.AccessRule.Who;
+import io.carillon.api.cli.importer.acl.Placeholders;
+import io.carillon.api.cli.importer.acl.Who;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +34,9 @@ final class JsonExport {
                     "its version is '" + version + "', and of JSON only 4.3 and 4.4 are read");
         }
         Json.objects(export, "auth_mnesia").forEach(user -> addUser(user, plan));
+        if (!Json.objects(export, "auth_mnesia").isEmpty()) {
+            plan.settings().put("auth.allowAnonymous", false);
+        }
         addRules(Json.objects(export, "acl_mnesia"), plan);
         for (JsonObject ban : Json.objects(export, "blacklist")) {
             JsonObject who = Json.object(ban, "who");
@@ -81,15 +85,12 @@ final class JsonExport {
     }
 
     private static void addRules(List<JsonObject> given, ImportPlan plan) {
+        RuleList rules = new RuleList(plan, Placeholders.PERCENT);
         if (given.isEmpty()) {
-            plan.findings()
-                    .leftOut(
-                            "access rule",
-                            "acl.conf",
-                            "is not in the export; without acl.file who is let in may do all");
+            rules.addShippedRules();
+            rules.finish();
             return;
         }
-        RuleList rules = new RuleList(plan.findings());
         Comparator<JsonObject> newestFirst =
                 Comparator.<JsonObject>comparingLong(rule -> Json.number(rule, "created_at", 0))
                         .reversed();
@@ -102,28 +103,29 @@ final class JsonExport {
                         .toList()) {
             String type = Json.text(rule, "type");
             String name = Json.text(rule, "type_value");
-            Who who =
+            Clients clients =
                     switch (type) {
-                        case "clientid" -> Who.ofClient(name);
-                        case "username" -> Who.ofUser(name);
-                        default -> Who.EVERYBODY;
+                        case "clientid" -> Clients.of(Who.ofClient(name));
+                        case "username" -> Clients.of(Who.ofUser(name));
+                        case "all" -> Clients.ALL;
+                        default -> Clients.UNKNOWN;
                     };
             for (Action action : RuleList.actions(Json.text(rule, "action"))) {
                 rules.add(
                         new AccessRule(
-                                who,
+                                Who.EVERYBODY,
                                 Json.text(rule, "access").equals("allow"),
                                 action,
                                 Json.text(rule, "topic")),
                         false,
-                        type.equals("all") || !who.equals(Who.EVERYBODY));
+                        clients);
             }
         }
         plan.findings()
-                .changed(
+                .loses(
                         "setting",
                         "acl_nomatch",
                         "not all rules are in the export, so what none allows is forbidden");
-        rules.addTo(plan);
+        rules.finish();
     }
 }

@@ -4,25 +4,29 @@ import io.carillon.api.cli.importer.Findings;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.acl.AccessRule;
 import io.carillon.api.cli.importer.acl.AccessRule.Action;
-import io.carillon.api.cli.importer.acl.AccessRule.Who;
 import io.carillon.api.cli.importer.acl.AclYaml;
 import io.carillon.api.cli.importer.acl.Filters;
-import io.carillon.api.cli.importer.acl.FirstMatch;
-import java.util.ArrayList;
+import io.carillon.api.cli.importer.acl.Placeholders;
+import io.carillon.api.cli.importer.acl.Who;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Rules of EMQX in the order in which it asks them. What Carillon can't say allows less here. */
+/** EMQX's rules in its order. What has no equivalent allows less here. */
 final class RuleList {
     private static final String KIND = "access rule";
-    private static final Pattern OTHER_PLACEHOLDER =
-            Pattern.compile("\\$\\{(?!username}|clientid})");
 
-    private final List<AccessRule> rules = new ArrayList<>();
+    private final ImportPlan plan;
     private final Findings findings;
+    private final Pattern placeholders;
+    private final AclYaml acl;
 
-    RuleList(Findings findings) {
-        this.findings = findings;
+    RuleList(ImportPlan plan, Pattern placeholders) {
+        this.plan = plan;
+        this.findings = plan.findings();
+        this.placeholders = placeholders;
+        this.acl = new AclYaml(plan, false);
     }
 
     static List<Action> actions(String word) {
@@ -37,51 +41,111 @@ final class RuleList {
     }
 
     void allowAll(Who who) {
-        actions("all").forEach(action -> rules.addAll(AccessRule.allowAll(who, action)));
+        actions("all")
+                .forEach(
+                        action ->
+                                add(
+                                        new AccessRule(Who.EVERYBODY, true, action, null),
+                                        false,
+                                        Clients.of(who)));
     }
 
     /**
-     * Adds a rule.
-     *
-     * @param literal true if it is about the text of its filter, and not about topics
-     * @param exact false if it has a further condition
+     * Stands in for an {@code acl.conf} that is not in the export, with the one that EMQX ships.
      */
-    void add(AccessRule given, boolean literal, boolean exact) {
-        boolean prefixed = given.filter().startsWith("eq ");
-        String filter = prefixed ? given.filter().substring("eq ".length()) : given.filter();
-        boolean placeholders = OTHER_PLACEHOLDER.matcher(filter).find();
-        if ((literal || prefixed) && Filters.hasWildcard(filter)) {
-            findings.leftOut(
-                    KIND,
-                    given.text(),
-                    "it is about one way to write a filter; rules here are about topics");
-        } else if (exact && !placeholders) {
-            rules.add(
-                    new AccessRule(
-                            given.who(),
-                            given.allows(),
-                            given.action(),
-                            filter,
-                            given.maxQos(),
-                            given.retain()));
-        } else if (given.allows()) {
-            findings.leftOut(
-                    KIND, given.text(), "rules here have no such condition or placeholder");
-        } else {
-            findings.changed(
-                    KIND,
-                    given.text(),
-                    "denies without its condition or placeholder, which rules here don't have");
-            rules.add(
-                    new AccessRule(
-                            given.who(),
-                            false,
-                            given.action(),
-                            placeholders ? Filters.widened(filter) : filter));
+    void addShippedRules() {
+        add(new AccessRule(Who.EVERYBODY, false, Action.SUBSCRIBE, "$SYS/#"), false, Clients.ALL);
+        for (String filter : List.of("#", "+/#")) {
+            add(new AccessRule(Who.EVERYBODY, false, Action.SUBSCRIBE, filter), true, Clients.ALL);
+        }
+        allowAll(Who.EVERYBODY);
+        findings.gains(
+                KIND,
+                "acl.conf",
+                "is not in the export, so EMQX's default is assumed, which allows almost everything; add your own rules to acl.yaml");
+        findings.loses(
+                KIND,
+                "acl.conf",
+                "local clients and the user dashboard get no exception for $SYS/# and #");
+    }
+
+    /**
+     * Adds a rule for those clients.
+     *
+     * @param literal true if it compares the text of its filter
+     */
+    void add(AccessRule given, boolean literal, Clients clients) {
+        if (!clients.isExact()) {
+            if (given.allows()) {
+                findings.dropped(
+                        KIND,
+                        given.text(),
+                        "its condition on the client, such as an address, is not supported");
+            } else {
+                findings.loses(
+                        KIND,
+                        given.text(),
+                        "denies without its condition on the client, which is not supported");
+            }
+        }
+        for (Who who : given.allows() ? clients.surely() : clients.possibly()) {
+            add(given.withWho(who), literal);
         }
     }
 
-    void addTo(ImportPlan plan) {
-        AclYaml.addTo(plan, FirstMatch.translate(rules, findings));
+    private void add(AccessRule rule, boolean literal) {
+        String filter = rule.filter();
+        if (filter == null) {
+            addWithDelivery(rule);
+        } else if (!literal && filter.startsWith("eq ")) {
+            add(rule.withFilter(filter.substring("eq ".length())), true);
+        } else if (filter.startsWith("$queue/")) {
+            add(rule.withFilter("$share/" + filter), literal);
+        } else if (rule.allows() && filter.startsWith("$share/")) {
+            findings.dropped(
+                    KIND,
+                    rule.text(),
+                    "EMQX authorizes the filter without $share/GROUP/ or $queue/; allow that filter");
+        } else if (literal) {
+            acl.add(rule.exact());
+            if (rule.allows() && rule.action() == Action.SUBSCRIBE) {
+                acl.add(new AccessRule(rule.who(), true, Action.RECEIVE, filter).verbatim());
+            }
+        } else {
+            // Whether # covers $ topics depends on EMQX's version, so take the stricter reading.
+            if (Filters.startsWithWildcard(filter)) {
+                findings.loses(
+                        KIND,
+                        rule.text(),
+                        "a leading wildcard denies $ topics such as $SYS, but never allows them");
+            }
+            Placeholders.translate(
+                            rule.allows() ? rule : rule.includingDollar(), placeholders, findings)
+                    .ifPresent(this::addWithDelivery);
+        }
+    }
+
+    /** EMQX checks only SUBSCRIBE. Checking deliveries too makes a revocation take effect. */
+    private void addWithDelivery(AccessRule rule) {
+        acl.add(rule);
+        Map<String, String> options = new TreeMap<>(rule.options());
+        boolean atAnyQos = options.remove("qos") == null;
+        if (rule.action() == Action.SUBSCRIBE && (rule.allows() || atAnyQos)) {
+            acl.add(
+                    new AccessRule(
+                            rule.who(), rule.allows(), Action.RECEIVE, rule.filter(), options));
+            if (!rule.allows()
+                    && rule.filter() != null
+                    && !List.of("#", "$SYS/#").contains(rule.filter())) {
+                findings.loses(
+                        KIND,
+                        rule.text(),
+                        "these topics are also withheld from wider subscriptions");
+            }
+        }
+    }
+
+    void finish() {
+        plan.files().put("acl.file", acl.toFile());
     }
 }

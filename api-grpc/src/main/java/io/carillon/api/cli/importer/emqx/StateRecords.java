@@ -2,9 +2,12 @@ package io.carillon.api.cli.importer.emqx;
 
 import com.google.protobuf.Timestamp;
 import io.carillon.api.cli.importer.ImportPlan;
+import io.carillon.api.cli.importer.acl.AccessRule;
+import io.carillon.api.cli.importer.acl.Who;
 import io.carillon.api.v1.Ban;
 import io.carillon.api.v1.ImportedMessage;
 import io.carillon.api.v1.UserProperty;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -48,7 +51,7 @@ final class StateRecords {
     }
 
     /** A record of who, by whom, why, since and until when in seconds. */
-    static void addBan(Term record, ImportPlan plan) {
+    static void addBan(Term record, RuleList rules, ImportPlan plan) {
         String kind = record.at(1).at(0).text();
         Term who = record.at(1).at(1);
         String value =
@@ -58,12 +61,28 @@ final class StateRecords {
                             address(who.at(0)) + "/" + who.at(2).number(); // first, last, bits
                     default -> (who instanceof Term.Tuple compiled ? compiled.at(1) : who).text();
                 };
-        addBan(
-                kind,
-                value,
-                record.at(3).text(),
-                record.at(5) instanceof Term.Int until ? until.value() : 0,
-                plan);
+        long until = record.at(5) instanceof Term.Int seconds ? seconds.value() : 0;
+        Clients clients =
+                kind.matches("(clientid|username)_re")
+                        ? Clients.matching(kind.startsWith("user"), value)
+                        : Clients.UNKNOWN;
+        if (clients.isExact() && isActive(until)) {
+            rules.add(
+                    new AccessRule(Who.EVERYBODY, false, AccessRule.Action.CONNECT, null),
+                    false,
+                    clients);
+            plan.findings()
+                    .dropped(
+                            "ban",
+                            value,
+                            "becomes a connect rule in acl.yaml, which does not expire");
+        } else {
+            addBan(kind, value, record.at(3).text(), until, plan);
+        }
+    }
+
+    private static boolean isActive(long untilSeconds) {
+        return untilSeconds == 0 || untilSeconds > Instant.now().getEpochSecond();
     }
 
     /** {@code untilSeconds} is 0 for a ban without an end. */
@@ -76,6 +95,12 @@ final class StateRecords {
             case "peerhost", "peerhost_net" -> ban.setKind(Ban.Kind.NETWORK);
             default -> {
                 plan.findings().leftOut("ban", value, "there are no bans by " + kind + " here");
+                if (isActive(untilSeconds)) {
+                    plan.restrictions()
+                            .refuse(
+                                    "banned." + kind,
+                                    "clients that match " + value + " could connect");
+                }
                 return;
             }
         }

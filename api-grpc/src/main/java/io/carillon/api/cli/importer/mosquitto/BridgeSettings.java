@@ -2,6 +2,9 @@ package io.carillon.api.cli.importer.mosquitto;
 
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.importer.ImportPlan;
+import io.carillon.api.cli.importer.Restrictions;
+import io.carillon.api.cli.importer.acl.Filters;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,10 +35,25 @@ final class BridgeSettings {
                                             .orElse(
                                                     id.startsWith("local.")
                                                             && id.endsWith("." + name)));
-            if (bridge.has("bridge_psk")) {
+            List<String> obstacles =
+                    bridge.keys().stream()
+                            .filter(
+                                    key ->
+                                            isObstacle(key, bridge)
+                                                    && plan.restrictions().enforces(key))
+                            .toList();
+            if (!obstacles.isEmpty()) {
                 bridge.dismiss();
-                plan.findings()
-                        .leftOut("bridge", name, "there is no TLS with pre-shared keys here");
+                for (String option : obstacles) {
+                    plan.findings()
+                            .dropped(
+                                    "bridge",
+                                    name,
+                                    "left out, because "
+                                            + option
+                                            + " can't be enforced"
+                                            + Restrictions.hint(option));
+                }
             } else {
                 translate(conf, bridge, freeName(name, plan), plan);
                 plan.findings().imported("bridge", name);
@@ -44,11 +62,23 @@ final class BridgeSettings {
         return own;
     }
 
+    private static boolean isObstacle(String key, Options options) {
+        return switch (key) {
+            case "bridge_psk", "bridge_identity", "bridge_ciphers", "bridge_ciphers_tls1.3" ->
+                    options.last(key).isPresent();
+            case "bridge_require_ocsp" -> options.flag(key).orElse(false);
+            case "bridge_tls_version" -> options.word(key).equals("tlsv1.3");
+            case "start_type" -> !List.of("automatic", "lazy").contains(options.word(key));
+            default -> false;
+        };
+    }
+
     private static void translate(ConfFile conf, Options options, String name, ImportPlan plan) {
         Map<String, Object> keys = new LinkedHashMap<>();
         List<String> remotes =
                 Stream.of("address", "addresses")
                         .flatMap(key -> options.all(key).stream())
+                        .map(line -> line.split("\\h#", 2)[0])
                         .flatMap(Pattern.compile("\\h+")::splitAsStream)
                         .map(BridgeSettings::withPort)
                         .toList();
@@ -57,8 +87,17 @@ final class BridgeSettings {
                     options.line("connection").orElseThrow().place()
                             + ": a bridge needs an address and a topic; add them");
         }
+        if (!remotes.stream().allMatch(BridgeSettings::isAddress)) {
+            throw options.line("address")
+                    .or(() -> options.line("addresses"))
+                    .orElseThrow()
+                    .wrong("HOST[:PORT]");
+        }
         keys.put("remotes", remotes);
-        keys.put("topics", options.all("topic"));
+        keys.put("topics", options.lines("topic").stream().map(BridgeSettings::topic).toList());
+        if (options.word("start_type").equals("lazy")) {
+            plan.findings().changed("setting", "start_type", "the bridge stays connected");
+        }
         keys.put(
                 "protocol",
                 options.last("bridge_protocol_version").orElse("").equals("mqttv50")
@@ -67,6 +106,7 @@ final class BridgeSettings {
         remote(options, "clientid").ifPresent(id -> keys.put("clientId", id));
         remote(options, "username").ifPresent(user -> keys.put("userName", user));
         remote(options, "password")
+                .filter(_ -> keys.containsKey("userName"))
                 .ifPresent(
                         password ->
                                 plan.files()
@@ -77,25 +117,60 @@ final class BridgeSettings {
         options.flag("cleansession").ifPresent(clean -> keys.put("cleanStart", clean));
         options.number("keepalive_interval")
                 .ifPresent(seconds -> keys.put("keepAlive", Math.clamp(seconds, 5, 64_800) + "s"));
+        for (String key : List.of("clientId", "userName")) {
+            if (keys.get(key) instanceof String text && !text.matches("\\P{Cntrl}{1,256}")) {
+                throw new Problem(
+                        "bridge "
+                                + name
+                                + ": its "
+                                + key
+                                + " must have 1 to 256 printable characters");
+            }
+        }
         if (options.has("bridge_cafile")
                 || options.has("bridge_capath")
                 || options.flag("bridge_tls_use_os_certs").orElse(false)) {
             keys.put("tls.enabled", true);
-            Map.of(
-                            "bridge_cafile",
-                            "tls.ca",
-                            "bridge_certfile",
-                            "tls.certificate",
-                            "bridge_keyfile",
-                            "tls.privateKey")
-                    .forEach(
-                            (option, key) ->
-                                    options.last(option)
-                                            .ifPresent(file -> keys.put(key, conf.pathOf(file))));
+            TlsFiles files = new TlsFiles(conf, options, plan);
+            files.authorities("bridge_cafile", "bridge_capath", "bridges." + name + ".tls.ca");
+            files.identity("bridge_certfile", "bridge_keyfile", "bridges." + name + ".tls.");
             options.flag("bridge_insecure")
                     .ifPresent(insecure -> keys.put("tls.verifyHost", !insecure));
         }
         keys.forEach((key, value) -> plan.settings().put("bridges." + name + "." + key, value));
+    }
+
+    /** Mosquitto also accepts upper case, a lone local prefix and trailing comments. */
+    private static String topic(Options.Line line) {
+        List<String> words =
+                new ArrayList<>(List.of(line.value().split("\\h+#", 2)[0].split("\\h+")));
+        List<String> defaults = List.of("", "out", "0", "\"\"", "\"\"");
+        int given = words.size();
+        words.addAll(defaults.subList(Math.min(given, 5), 5));
+        words.set(1, words.get(1).toLowerCase(Locale.ROOT));
+        boolean valid = words.get(1).matches("in|out|both") && words.get(2).matches("[012]");
+        for (String prefix : words.subList(3, 5)) {
+            String filter = unquoted(prefix) + unquoted(words.getFirst());
+            valid &=
+                    Filters.isValid(filter)
+                            && !Filters.hasWildcard(prefix)
+                            && !filter.contains("\"")
+                            && !filter.startsWith("$share/");
+        }
+        if (!valid) {
+            throw line.wrong(
+                    "PATTERN [in|out|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]] without quoted topics or $share");
+        }
+        return String.join(" ", words.subList(0, given > 3 ? 5 : given));
+    }
+
+    private static String unquoted(String word) {
+        return word.equals("\"\"") ? "" : word;
+    }
+
+    private static boolean isAddress(String address) {
+        return address.matches("([\\w.-]+|\\[[\\w:.%]+]):[1-9]\\d{0,4}")
+                && Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) <= 65_535;
     }
 
     /** These options had no prefix once. */

@@ -1,7 +1,7 @@
 package io.carillon.api.cli.importer.mosquitto;
 
 import io.carillon.api.cli.connect.Problem;
-import io.carillon.api.cli.importer.Findings;
+import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.SourceFiles;
 import io.carillon.api.text.TextFile;
 import java.io.IOException;
@@ -10,7 +10,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,40 +22,32 @@ import java.util.stream.Stream;
  * mosquitto.conf(5).
  */
 final class ConfFile {
-    private static final Set<String> OF_LISTENER =
-            Set.of(
-                    "port",
-                    "bind_address",
-                    "protocol",
-                    "cafile",
-                    "capath",
-                    "certfile",
-                    "keyfile",
-                    "crlfile",
-                    "require_certificate",
-                    "use_identity_as_username",
-                    "use_subject_as_username",
-                    "tls_version",
-                    "mount_point",
-                    "psk_hint",
-                    "bind_interface");
-    private static final Set<String> OF_BRIDGE =
-            Set.of(
-                    "address",
-                    "addresses",
-                    "topic",
-                    "cleansession",
-                    "keepalive_interval",
-                    "clientid",
-                    "username",
-                    "password",
-                    "local_clientid");
+    /**
+     * A plugin with its {@code plugin_opt_} values.
+     *
+     * @param owner the listener's options, or the general ones
+     */
+    record Plugin(Options.Line line, Options owner, Map<String, String> values) {
+        /** The name for {@code plugin_use}; empty unless it is loaded by {@code plugin_load}. */
+        String name() {
+            return line.key().equals("plugin_load") ? Options.firstWord(line) : "";
+        }
+
+        String path() {
+            return line.value().substring(name().length()).strip();
+        }
+    }
+
+    private static final Set<String> PLUGIN =
+            Set.of("plugin", "auth_plugin", "global_plugin", "plugin_load");
 
     private final Path folder;
     private final Options general = new Options();
     private final Options defaultListener = new Options();
     private final List<Options> listeners = new ArrayList<>();
     private final List<Options> bridges = new ArrayList<>();
+    private final List<Plugin> plugins = new ArrayList<>();
+    private boolean uses21;
 
     /** One without options. */
     ConfFile(Path folder) {
@@ -102,33 +96,61 @@ final class ConfFile {
 
     private void add(Options.Line line) {
         String key = line.key();
+        uses21 |= OptionCatalog.isSince21(key);
         if (key.equals("listener")) {
             listeners.add(new Options());
-            listeners.getLast().add(line);
         } else if (key.equals("connection")) {
             bridges.add(new Options());
-            bridges.getLast().add(line);
-        } else if (OF_LISTENER.contains(key)) {
-            boolean ofDefault =
-                    listeners.isEmpty() || key.equals("port") || key.equals("bind_address");
-            (ofDefault ? defaultListener : listeners.getLast()).add(line);
-        } else if (!bridges.isEmpty()
-                && (OF_BRIDGE.contains(key)
-                        || key.startsWith("bridge_")
-                        || key.startsWith("remote_"))) {
-            bridges.getLast().add(line);
-        } else {
-            general.add(line);
         }
+        if (PLUGIN.contains(key)) {
+            plugins.add(new Plugin(line, owner(key), new LinkedHashMap<>()));
+        } else if (key.matches("(plugin|auth)_opt_.+") && !plugins.isEmpty()) {
+            plugins.getLast().values().putIfAbsent(key.split("_", 3)[2], line.value());
+        } else {
+            owner(key).add(line);
+        }
+    }
+
+    private Options owner(String key) {
+        boolean ofDefault = listeners.isEmpty() || key.equals("port") || key.equals("bind_address");
+        Options listener = ofDefault ? defaultListener : listeners.getLast();
+        return switch (OptionCatalog.find(key)
+                .map(OptionCatalog.Entry::scope)
+                .orElse(OptionCatalog.Scope.GLOBAL)) {
+            case GLOBAL -> general;
+            case SECURITY ->
+                    general.flag("per_listener_settings").orElse(false) ? listener : general;
+            case LISTENER -> listener;
+            case BRIDGE -> bridges.isEmpty() ? general : bridges.getLast();
+        };
+    }
+
+    List<Plugin> plugins() {
+        return plugins;
+    }
+
+    /** True if it has an option that Mosquitto 2.0 rejects. */
+    boolean uses21() {
+        return uses21;
+    }
+
+    /** True if no listener is configured: Mosquitto then listens on loopback. */
+    boolean isLocalOnly() {
+        return listeners.isEmpty()
+                && !defaultListener.has("port")
+                && !defaultListener.has("bind_address");
     }
 
     Options general() {
         return general;
     }
 
-    /** With the default listener, if it is configured. */
+    /** With the default listener, if Mosquitto opens it. */
     List<Options> listeners() {
-        boolean used = defaultListener.has("port") || defaultListener.has("bind_address");
+        boolean used =
+                listeners.isEmpty()
+                        || defaultListener.has("port")
+                        || defaultListener.has("bind_address");
         return used
                 ? Stream.concat(Stream.of(defaultListener), listeners.stream()).toList()
                 : listeners;
@@ -170,14 +192,21 @@ final class ConfFile {
                                                 + folder));
     }
 
-    /** The path of a certificate or key, which stays where it is. */
-    String pathOf(String name) {
-        return find(name).map(Path::toString).orElse(name);
-    }
-
-    void reportUnread(Findings findings) {
+    void reportUnread(ImportPlan plan) {
+        if (!listeners().contains(defaultListener)) {
+            defaultListener
+                    .keys()
+                    .forEach(
+                            key ->
+                                    plan.findings()
+                                            .leftOut(
+                                                    "setting",
+                                                    key,
+                                                    "precedes the first listener, so it applies to none"));
+            defaultListener.dismiss();
+        }
         Stream.of(List.of(general, defaultListener), listeners, bridges)
                 .flatMap(List::stream)
-                .forEach(options -> options.report(findings));
+                .forEach(options -> options.report(plan));
     }
 }

@@ -2,50 +2,46 @@ package io.carillon.api.cli.importer.mosquitto;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonPrimitive;
 import io.carillon.api.cli.connect.Problem;
-import io.carillon.api.cli.importer.Findings;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Json;
 import io.carillon.api.cli.importer.acl.AccessRule;
 import io.carillon.api.cli.importer.acl.AccessRule.Action;
-import io.carillon.api.cli.importer.acl.AccessRule.Who;
 import io.carillon.api.cli.importer.acl.AclYaml;
-import io.carillon.api.cli.importer.acl.Filters;
-import io.carillon.api.cli.importer.acl.FirstMatch;
+import io.carillon.api.cli.importer.acl.Who;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
- * The JSON file of the dynamic security plugin. A client's own roles come before those of its
- * groups, each by priority, and the first rule that matches decides; so roles are spelled out for
- * each client.
+ * The JSON file of the dynamic security plugin. A client's own roles precede those of its groups,
+ * each by priority, and the first matching rule decides.
  */
 final class DynamicSecurity {
-    private static final String SEND = "publishClientSend";
-    private static final String RECEIVE = "publishClientReceive";
-    private static final String LITERAL = "subscribeLiteral";
-
-    private final JsonObject root;
     private final ImportPlan plan;
-    private final Findings findings;
-    private final Map<String, JsonObject> roles = new HashMap<>();
-    private final Map<String, JsonObject> groups = new HashMap<>();
+    private final Map<String, List<AccessRule>> roles = new HashMap<>();
+    private final Map<String, List<String>> rolesByGroup = new HashMap<>();
 
-    /** Groups as clients name them, by user: the file has the memberships in the groups. */
+    /** By user. The plugin reads memberships only from the groups. */
     private final Map<String, List<JsonObject>> memberships = new HashMap<>();
 
-    private DynamicSecurity(JsonObject root, ImportPlan plan) {
-        this.root = root;
-        this.plan = plan;
-        this.findings = plan.findings();
-    }
+    private final Map<List<String>, List<String>> usersByRoles = new LinkedHashMap<>();
+    private final Map<String, String> hashes = new LinkedHashMap<>();
+    private final List<AccessRule> connectRules = new ArrayList<>();
+    private final Set<Action> allowedByDefault = EnumSet.noneOf(Action.class);
+    private final List<String> anonymousRoles;
 
-    static void read(String file, String text, ImportPlan plan) {
+    static DynamicSecurity read(String file, String text, boolean is21, ImportPlan plan) {
         try {
-            new DynamicSecurity(Json.parse(text), plan).translate();
+            return new DynamicSecurity(Json.parse(text), is21, plan);
         } catch (JsonParseException e) {
             throw new Problem(
                     file
@@ -55,165 +51,211 @@ final class DynamicSecurity {
         }
     }
 
-    private void translate() {
-        Json.objects(root, "roles").forEach(role -> roles.put(Json.text(role, "rolename"), role));
-        for (JsonObject group : Json.objects(root, "groups")) {
-            String name = Json.text(group, "groupname");
-            groups.put(name, group);
-            for (JsonObject member : Json.objects(group, "clients")) {
-                JsonObject membership = member.deepCopy();
-                membership.addProperty("groupname", name);
-                memberships
-                        .computeIfAbsent(Json.text(member, "username"), _ -> new ArrayList<>())
-                        .add(membership);
-            }
-        }
-        List<AccessRule> rules = new ArrayList<>();
-        for (JsonObject client : Json.objects(root, "clients")) {
-            String user = Json.text(client, "username");
-            if (user.isEmpty() || Json.flag(client, "disabled", false)) {
-                findings.leftOut("user", user, "is disabled");
-            } else {
-                addUser(user, client);
-                rules.addAll(
-                        rules(
-                                new Who(user, Json.text(client, "clientid"), false),
-                                rolesOf(user, client)));
-            }
-        }
-        rules.addAll(rules(Who.ANONYMOUS, rolesOfGroup(Json.text(root, "anonymousGroup"))));
-        AclYaml.addTo(plan, rules);
+    /** True if the file has a field that only Mosquitto 2.1 writes. */
+    static boolean isOf21(String text) {
+        return Pattern.compile("\"(changeIndex|encoded_password|allowwildcardsubs)\"\\s*:")
+                .matcher(text)
+                .find();
     }
 
-    private void addUser(String user, JsonObject client) {
-        String hash = Json.text(client, "encoded_password"); // since 2.1
-        if (hash.isEmpty() && !Json.text(client, "password").isEmpty()) {
-            hash =
-                    "$7$"
-                            + Json.number(client, "iterations", 101)
-                            + "$"
-                            + Json.text(client, "salt")
-                            + "$"
-                            + Json.text(client, "password");
+    private DynamicSecurity(JsonObject root, boolean is21, ImportPlan plan) {
+        this.plan = plan;
+        plan.restrictions()
+                .requireKnown(
+                        root,
+                        "",
+                        "defaultACLAccess clients groups roles anonymousGroup changeIndex");
+        readDefaults(Json.object(root, "defaultACLAccess"));
+        byName(root, "roles", "rolename")
+                .forEach(
+                        (name, role) -> roles.put(name, new DynamicRole(role, is21, plan).rules()));
+        byName(root, "groups", "groupname").forEach(this::readGroup);
+        byName(root, "clients", "username").forEach(this::readClient);
+        anonymousRoles = defined("group", Json.text(root, "anonymousGroup"), rolesByGroup);
+        plan.findings()
+                .loses(
+                        "plugin",
+                        "dynamic security administrators",
+                        "there is no $CONTROL API; use carillonctl user and the ACL file");
+    }
+
+    /** The users on which the plugin decides, in the form of {@link Passwords}. */
+    Map<String, String> hashes() {
+        return hashes;
+    }
+
+    /** Adds the rules. Where none matches, the plugin defers to the next source. */
+    void addTo(AclYaml acl) {
+        addConnectRulesTo(acl);
+        usersByRoles.forEach((held, users) -> addRules(acl.users(users), held, acl));
+        addRules(Who.ANONYMOUS, anonymousRoles, acl);
+    }
+
+    /** Disabled users and fixed client IDs. */
+    void addConnectRulesTo(AclYaml acl) {
+        connectRules.forEach(acl::add);
+    }
+
+    private void addRules(Who who, List<String> held, AclYaml acl) {
+        for (String role : held) {
+            roles.getOrDefault(role, List.of()).forEach(rule -> acl.add(rule.withWho(who)));
         }
-        if (hash.isEmpty()) {
-            findings.leftOut(
-                    "user", user, "has no password; its rules hold if it logs in another way");
+        for (Action action : allowedByDefault) {
+            if (action == Action.SUBSCRIBE) {
+                acl.add(new AccessRule(who, false, action, "$CONTROL/#"));
+            }
+            acl.add(new AccessRule(who, true, action, null));
+        }
+    }
+
+    private void readDefaults(JsonObject defaults) {
+        Map<String, Action> actions =
+                Map.of(
+                        "publishClientSend",
+                        Action.PUBLISH,
+                        "publishClientReceive",
+                        Action.RECEIVE,
+                        "subscribe",
+                        Action.SUBSCRIBE,
+                        "unsubscribe",
+                        Action.UNSUBSCRIBE);
+        plan.restrictions()
+                .requireKnown(defaults, "defaultACLAccess.", String.join(" ", actions.keySet()));
+        actions.forEach(
+                (key, action) -> {
+                    if (flag(defaults, key, false)) {
+                        allowedByDefault.add(action);
+                    }
+                });
+    }
+
+    private void readGroup(String name, JsonObject group) {
+        plan.restrictions()
+                .requireKnown(group, "groups.", "groupname textname textdescription roles clients");
+        rolesByGroup.put(name, rolesOf(group));
+        for (JsonObject member : Json.objects(group, "clients")) {
+            plan.restrictions().requireKnown(member, "groups.clients.", "username priority");
+            JsonObject membership = member.deepCopy();
+            membership.addProperty("groupname", name);
+            memberships
+                    .computeIfAbsent(Json.text(member, "username"), _ -> new ArrayList<>())
+                    .add(membership);
+        }
+    }
+
+    private void readClient(String user, JsonObject client) {
+        plan.restrictions()
+                .requireKnown(
+                        client,
+                        "clients.",
+                        "username textname textdescription textName textDescription clientid disabled password salt iterations encoded_password roles groups");
+        if (flag(client, "disabled", false)) {
+            hashes.put(user, "");
+            connectRules.add(new AccessRule(Who.ofUser(user), false, Action.CONNECT, null));
+            plan.findings()
+                    .leftOut(
+                            "user",
+                            user,
+                            "is disabled, and can't connect with a certificate either");
             return;
         }
-        plan.addUser(user, hash);
-        if (!Json.text(client, "clientid").isEmpty()) {
-            findings.changed(
-                    "user", user, "can log in under other client ids, too, but has no rights then");
+        readPassword(user, client);
+        String id = Json.text(client, "clientid");
+        if (!id.isEmpty()) {
+            connectRules.add(
+                    new AccessRule(
+                            Who.ofUser(user).and(Who.ofClient(id)).orElseThrow(),
+                            true,
+                            Action.CONNECT,
+                            null));
+            connectRules.add(new AccessRule(Who.ofUser(user), false, Action.CONNECT, null));
+        }
+        List<String> groups = byPriority(memberships.getOrDefault(user, List.of()), "groupname");
+        if (!groups.containsAll(byPriority(Json.objects(client, "groups"), "groupname"))) {
+            plan.findings()
+                    .changed(
+                            "user",
+                            user,
+                            "names a group that does not list it; as in Mosquitto, it is no member");
+        }
+        List<String> held = new ArrayList<>(rolesOf(client));
+        groups.forEach(group -> held.addAll(defined("group", group, rolesByGroup)));
+        usersByRoles.computeIfAbsent(held, _ -> new ArrayList<>()).add(user);
+    }
+
+    private void readPassword(String user, JsonObject client) {
+        String hash = Json.text(client, "encoded_password");
+        if (hash.isEmpty() && client.has("password")) {
+            hash =
+                    String.join(
+                            "$",
+                            "$7",
+                            Json.text(client, "iterations"),
+                            Json.text(client, "salt"),
+                            Json.text(client, "password"));
+        }
+        if (hash.isEmpty()) {
+            plan.findings()
+                    .leftOut(
+                            "user",
+                            user,
+                            "has no password; its rules hold if it logs in another way");
+        } else {
+            hashes.put(user, Passwords.checked(user, hash, plan.findings()));
         }
     }
 
-    private List<JsonObject> rolesOf(String user, JsonObject client) {
-        List<JsonObject> all = new ArrayList<>(namedRoles(client));
-        List<JsonObject> own = new ArrayList<>(memberships.getOrDefault(user, List.of()));
-        own.addAll(Json.objects(client, "groups"));
-        byPriority(own, "groupname")
-                .forEach(group -> all.addAll(rolesOfGroup(Json.text(group, "groupname"))));
-        return all;
-    }
-
-    private List<JsonObject> rolesOfGroup(String name) {
-        return namedRoles(named("group", name, groups));
-    }
-
-    private List<JsonObject> namedRoles(JsonObject holder) {
-        return byPriority(Json.objects(holder, "roles"), "rolename").stream()
-                .map(each -> named("role", Json.text(each, "rolename"), roles))
+    private List<String> rolesOf(JsonObject holder) {
+        List<JsonObject> references = Json.objects(holder, "roles");
+        references.forEach(
+                each -> plan.restrictions().requireKnown(each, "roles.", "rolename priority"));
+        return byPriority(references, "rolename").stream()
+                .filter(role -> !defined("role", role, roles).isEmpty())
                 .toList();
     }
 
-    private JsonObject named(String kind, String name, Map<String, JsonObject> defined) {
-        if (!name.isEmpty() && !defined.containsKey(name)) {
-            findings.leftOut(kind, name, "is named, and the file does not define it");
+    private <T> List<T> defined(String kind, String name, Map<String, List<T>> definitions) {
+        if (!name.isEmpty() && !definitions.containsKey(name)) {
+            plan.findings().leftOut(kind, name, "is named, and the file does not define it");
         }
-        return defined.getOrDefault(name, new JsonObject());
+        return definitions.getOrDefault(name, List.of());
     }
 
-    private static List<JsonObject> byPriority(List<JsonObject> items, String name) {
-        return items.stream()
-                .sorted(
-                        Comparator.<JsonObject>comparingLong(
-                                        each -> Json.number(each, "priority", -1))
-                                .reversed()
-                                .thenComparing(each -> Json.text(each, name)))
+    private static Map<String, JsonObject> byName(JsonObject root, String list, String field) {
+        Map<String, JsonObject> items = new LinkedHashMap<>();
+        for (JsonObject item : Json.objects(root, list)) {
+            String name = Json.text(item, field);
+            if (name.isEmpty() || items.put(name, item) != null) {
+                throw new JsonParseException(
+                        "the " + field + " '" + name + "' is empty or not unique");
+            }
+        }
+        return items;
+    }
+
+    /** Highest priority first, then by name. Of repeated names the first entry counts. */
+    private static List<String> byPriority(List<JsonObject> items, String field) {
+        Map<String, Long> priorities = new TreeMap<>();
+        items.forEach(item -> priorities.putIfAbsent(Json.text(item, field), priority(item, -1)));
+        return priorities.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** Carillon has one right to read, where the plugin has one to subscribe and one to receive. */
-    private List<AccessRule> rules(Who who, List<JsonObject> held) {
-        JsonObject defaults = Json.object(root, "defaultACLAccess");
-        List<AccessRule> rules =
-                new ArrayList<>(
-                        translate(
-                                who,
-                                Action.PUBLISH,
-                                held,
-                                List.of(SEND),
-                                Json.flag(defaults, SEND, false)));
-        List<AccessRule> subscribe =
-                translate(
-                        who,
-                        Action.SUBSCRIBE,
-                        held,
-                        List.of(LITERAL, "subscribePattern"),
-                        Json.flag(defaults, "subscribe", false));
-        boolean receivesAll = Json.flag(defaults, RECEIVE, true);
-        List<AccessRule> receive =
-                translate(who, Action.SUBSCRIBE, held, List.of(RECEIVE), receivesAll);
-        for (AccessRule rule : subscribe) {
-            if (!rule.allows() || receivesAll) {
-                rules.add(rule);
-                continue;
-            }
-            for (AccessRule other : receive) {
-                String both =
-                        other.allows() ? Filters.intersection(rule.filter(), other.filter()) : null;
-                if (both != null) {
-                    rules.add(new AccessRule(who, true, Action.SUBSCRIBE, both));
-                }
-            }
-        }
-        receive.stream().filter(rule -> !rule.allows()).forEach(rules::add);
-        return rules.stream().distinct().toList();
+    static boolean flag(JsonObject object, String field, boolean absent) {
+        return Json.flag(unquoted(object, field), field, absent);
     }
 
-    private List<AccessRule> translate(
-            Who who, Action action, List<JsonObject> held, List<String> types, boolean allowsElse) {
-        List<AccessRule> ordered = new ArrayList<>();
-        for (JsonObject role : held) {
-            List<JsonObject> acls = byPriority(Json.objects(role, "acls"), "topic");
-            for (String type : types) {
-                acls.stream()
-                        .filter(acl -> Json.text(acl, "acltype").equalsIgnoreCase(type))
-                        .forEach(
-                                acl -> {
-                                    AccessRule rule =
-                                            new AccessRule(
-                                                    who,
-                                                    Json.flag(acl, "allow", false),
-                                                    action,
-                                                    Json.text(acl, "topic"));
-                                    if (type.equals(LITERAL)
-                                            && !rule.allows()
-                                            && Filters.hasWildcard(rule.filter())) {
-                                        findings.leftOut(
-                                                "access rule",
-                                                rule.text(),
-                                                "it forbids one way to write a filter; rules here are about topics");
-                                    } else {
-                                        ordered.add(rule);
-                                    }
-                                });
-            }
+    static long priority(JsonObject object, long absent) {
+        return Json.number(unquoted(object, "priority"), "priority", absent);
+    }
+
+    /** The plugin ignores a quoted value, so "true" must not be read as true. */
+    private static JsonObject unquoted(JsonObject object, String field) {
+        if (object.get(field) instanceof JsonPrimitive value && value.isString()) {
+            throw new JsonParseException("'" + field + "' must not be in quotes");
         }
-        if (allowsElse) {
-            ordered.addAll(AccessRule.allowAll(who, action));
-        }
-        return FirstMatch.translate(ordered, findings);
+        return object;
     }
 }

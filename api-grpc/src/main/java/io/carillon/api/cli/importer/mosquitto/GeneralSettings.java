@@ -1,8 +1,11 @@
 package io.carillon.api.cli.importer.mosquitto;
 
 import io.carillon.api.cli.importer.ImportPlan;
+import io.carillon.api.cli.importer.Restrictions;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,6 +13,8 @@ import java.util.regex.Pattern;
 final class GeneralSettings {
     /** An option with a number, and the range of its key. Mosquitto's "no limit" is 0 or -1. */
     private record Limit(String option, String key, long min, long max, String unit) {}
+
+    private static final long PACKET_BYTES_MAX = 268_435_460;
 
     private static final List<Limit> LIMITS =
             List.of(
@@ -31,16 +36,29 @@ final class GeneralSettings {
         this.plan = plan;
     }
 
-    static void translate(ConfFile conf, ImportPlan plan) {
+    static void translate(
+            ConfFile conf, Collection<Options> listeners, boolean is21, ImportPlan plan) {
         GeneralSettings settings = new GeneralSettings(conf.general(), plan);
         LIMITS.forEach(settings::limit);
-        settings.packetSize();
+        settings.packetSize(is21);
         settings.flag("retain_available", "mqtt.retained.enabled");
         settings.flag("queue_qos0_messages", "mqtt.queue.qos0WhileOffline");
-        settings.flag("allow_zero_length_clientid", "mqtt.allowEmptyClientId");
-        conf.general()
-                .number("max_qos")
-                .ifPresent(qos -> settings.set("max_qos", "mqtt.maxQos", Math.clamp(qos, 0, 2)));
+        settings.clientIds();
+        settings.lowest("mqtt.maxQos", 0, 2, listeners, List.of("max_qos", "maximum_qos"));
+        settings.lowest(
+                "mqtt.maxConnections", 1, 10_000_000, listeners, List.of("max_connections"));
+        settings.lowest(
+                "mqtt.maxConnections",
+                1,
+                10_000_000,
+                List.of(conf.general()),
+                List.of("global_max_connections"));
+        if (conf.general().number("global_max_clients").orElse(-1L) > 0) {
+            plan.restrictions()
+                    .refuse(
+                            "global_max_clients",
+                            "sessions are limited by size, not by number: see mqtt.sessions.maxBytes");
+        }
         conf.general()
                 .number("sys_interval")
                 .ifPresent(
@@ -50,7 +68,22 @@ final class GeneralSettings {
                                         "sys.interval",
                                         seconds <= 0 ? "off" : Math.min(seconds, 86_400) + "s"));
         settings.sessionExpiry();
-        settings.anonymous(conf.listeners().size());
+        plan.settings().put("mqtt.rejectControlCharacters", true);
+        plan.settings().put("acl.mosquittoSemantics", true);
+        plan.settings().put("acl.dropDeniedWill", true);
+        if (!conf.general().has("max_inflight_messages")
+                || !conf.general().has("max_queued_messages")) {
+            plan.findings()
+                    .changed(
+                            "default",
+                            "windows and queues",
+                            "mqtt.maxInflight and mqtt.queue.maxMessages default to more than Mosquitto's 20 and 1,000");
+        }
+        plan.findings()
+                .loses(
+                        "default",
+                        "clients beyond a limit",
+                        "Mosquitto has higher limits or none for mqtt.clientIdMaxBytes, maxTopicBytes, maxTopicLevels, maxConnectSize and maxUserProperties");
         // In Mosquitto a session is whose who has its client id.
         plan.settings().put("auth.takeover", "any");
     }
@@ -83,29 +116,77 @@ final class GeneralSettings {
                         });
     }
 
-    private void packetSize() {
-        for (String option : List.of("message_size_limit", "max_packet_size")) {
-            options.number(option)
-                    .ifPresent(
-                            bytes -> {
-                                if (bytes <= 0) {
-                                    plan.findings()
-                                            .changed(
-                                                    "setting",
-                                                    option,
-                                                    "there is a limit here: mqtt.maxPacketSize");
-                                } else {
-                                    // The first is about the payload alone.
-                                    long packet =
-                                            option.equals("max_packet_size")
-                                                    ? bytes
-                                                    : bytes + 4_096;
-                                    set(
-                                            option,
-                                            "mqtt.maxPacketSize",
-                                            Math.clamp(packet, 1_024, 268_435_460));
-                                }
-                            });
+    private void packetSize(boolean is21) {
+        Optional<Long> given = options.number("max_packet_size");
+        long bytes = given.orElse(is21 ? 2_000_000L : 0);
+        bytes = bytes <= 0 ? PACKET_BYTES_MAX : Math.min(bytes, PACKET_BYTES_MAX);
+        long payload = options.number("message_size_limit").orElse(0L);
+        if (payload > 0 && payload < bytes && plan.restrictions().enforces("message_size_limit")) {
+            bytes = payload;
+            plan.findings()
+                    .loses(
+                            "setting",
+                            "message_size_limit",
+                            "becomes mqtt.maxPacketSize, which also counts the topic and the properties");
+        }
+        if (bytes < 1_024) {
+            plan.restrictions()
+                    .refuse(
+                            bytes == payload ? "message_size_limit" : "max_packet_size",
+                            "mqtt.maxPacketSize can't be lower than 1 KiB");
+        }
+        set("max_packet_size", "mqtt.maxPacketSize", Math.max(bytes, 1_024));
+        if (bytes > 2_000_000) {
+            plan.findings()
+                    .changed(
+                            "default",
+                            "max_packet_size",
+                            "mqtt.maxPacketSize is "
+                                    + bytes
+                                    + " bytes, or what the node's memory allows: see carillon --check");
+        }
+    }
+
+    private void clientIds() {
+        String option = "allow_zero_length_clientid";
+        List<Boolean> values = options.lines(option).stream().map(Options::flag).toList();
+        if (options.flag("per_listener_settings").orElse(false) && values.contains(false)) {
+            plan.settings().put("mqtt.allowEmptyClientId", false);
+            plan.findings()
+                    .loses("setting", option, "empty client IDs are rejected at all listeners");
+        } else {
+            flag(option, "mqtt.allowEmptyClientId");
+        }
+        options.line("clientid_prefixes")
+                .ifPresent(
+                        line -> {
+                            if (!line.value().matches("\\P{Cntrl}{1,256}")) {
+                                throw line.wrong("1 to 256 printable characters");
+                            }
+                            set(line.key(), "auth.clientIdPrefix", line.value());
+                        });
+    }
+
+    /** A limit that Mosquitto has per listener applies to the whole node here. */
+    private void lowest(
+            String key, long min, long max, Collection<Options> scopes, List<String> names) {
+        for (Options scope : scopes) {
+            for (String option : names) {
+                long value = scope.number(option).orElse(-1L);
+                long current = plan.settings().get(key) instanceof Long known ? known : max;
+                if (value >= min && value < current && plan.restrictions().enforces(option)) {
+                    set(option, key, value);
+                    if (scopes.size() > 1) {
+                        plan.findings()
+                                .loses(
+                                        "setting",
+                                        option,
+                                        "the lowest value applies to the whole node, as "
+                                                + key
+                                                + Restrictions.hint(option));
+                    }
+                }
+            }
         }
     }
 
@@ -141,34 +222,6 @@ final class GeneralSettings {
                                             ? "never"
                                             : life.toSeconds() + "s");
                         });
-    }
-
-    /** Carillon has one policy for all listeners: the strictest. */
-    private void anonymous(int listeners) {
-        List<Boolean> said = options.lines("allow_anonymous").stream().map(Options::flag).toList();
-        boolean perListener = options.flag("per_listener_settings").orElse(false);
-        if (perListener) {
-            plan.findings()
-                    .changed(
-                            "setting",
-                            "per_listener_settings",
-                            "all listeners share users and rules; anonymous clients get in only if all let them");
-        }
-        if (!said.isEmpty()) {
-            set(
-                    "allow_anonymous",
-                    "auth.allowAnonymous",
-                    perListener
-                            ? !said.contains(false) && said.size() >= listeners
-                            : said.getLast());
-        } else if (listeners > 0) {
-            plan.settings().put("auth.allowAnonymous", false);
-            plan.findings()
-                    .changed(
-                            "setting",
-                            "allow_anonymous",
-                            "is not set, and taken as false, as since Mosquitto 2.0");
-        }
     }
 
     private void set(String option, String key, Object value) {

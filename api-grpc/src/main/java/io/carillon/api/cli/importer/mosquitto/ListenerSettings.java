@@ -1,103 +1,209 @@
 package io.carillon.api.cli.importer.mosquitto;
 
 import io.carillon.api.cli.importer.ImportPlan;
+import io.carillon.api.cli.importer.Restrictions;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/** Translates listeners. One that would be less guarded here is left out. */
+/** Translates listeners. One that would be less protected here is left out. */
 final class ListenerSettings {
-    private ListenerSettings() {}
+    /** The endpoints that a node opens by default, by their ports. */
+    private static final Map<Integer, String> OWN_PORTS =
+            Map.of(9883, "admin.bind", 9464, "http.bind", 8480, "admin.http.bind");
 
-    static void translate(ConfFile conf, ImportPlan plan) {
-        for (Options listener : conf.listeners()) {
-            translate(conf, listener, plan);
-        }
+    private final ConfFile conf;
+    private final ImportPlan plan;
+    private final Map<String, Options> imported = new LinkedHashMap<>();
+    private final Set<String> binds = new HashSet<>();
+    private final Set<String> allObstacles = new LinkedHashSet<>();
+
+    private ListenerSettings(ConfFile conf, ImportPlan plan) {
+        this.conf = conf;
+        this.plan = plan;
     }
 
-    private static void translate(ConfFile conf, Options options, ImportPlan plan) {
+    /** Returns the imported listeners by their new names. */
+    static Map<String, Options> translate(ConfFile conf, ImportPlan plan) {
+        ListenerSettings listeners = new ListenerSettings(conf, plan);
+        conf.listeners().forEach(listeners::translate);
+        if (listeners.imported.isEmpty()) {
+            // A node without listeners would open its default ones.
+            listeners.allObstacles.forEach(
+                    option ->
+                            plan.restrictions()
+                                    .refuse(
+                                            option,
+                                            "is not supported, and no other listener remains"));
+        }
+        return listeners.imported;
+    }
+
+    private void translate(Options options) {
         Optional<Options.Line> line = options.line("listener").or(() -> options.line("port"));
         String[] words = line.map(Options.Line::value).orElse("1883").split("\\h+", -1);
         if (!words[0].matches("\\d{1,5}") || Integer.parseInt(words[0]) > 65_535) {
             throw line.orElseThrow().wrong("a port");
         }
+        int port = Integer.parseInt(words[0]);
         String host =
-                words.length > 1 && !words[1].startsWith("#")
-                        ? words[1]
-                        : options.last("bind_address").orElse("0.0.0.0");
-        String bind = (host.contains(":") ? "[" + host + "]" : host) + ":" + words[0];
-        Optional<String> obstacle =
-                words[0].equals("0")
-                        ? Optional.of("Unix sockets")
-                        : Stream.of(
-                                        "mount_point",
-                                        "psk_hint",
-                                        "bind_interface",
-                                        "use_subject_as_username")
-                                .filter(
-                                        key ->
-                                                options.last(key)
-                                                        .filter(value -> !value.equals("false"))
-                                                        .isPresent())
-                                .findFirst();
-        if (obstacle.isPresent()) {
+                words.length > 1 && !words[1].startsWith("#") ? words[1] : defaultHost(options);
+        String bind = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        if (isLeftOut(options, port, bind)) {
             options.dismiss();
-            plan.findings()
-                    .leftOut("listener", bind, "there is nothing like " + obstacle.get() + " here");
             return;
         }
-        boolean tls = options.has("certfile");
+        boolean tls = options.has("certfile") || options.has("keyfile");
         String type =
-                (options.last("protocol").orElse("").startsWith("websockets") ? "ws" : "mqtt")
-                        + (tls ? "s" : "");
-        String name = type + "-" + words[0];
-        for (int i = 2; plan.settings().containsKey("listeners." + name + ".bind"); i++) {
-            name = type + "-" + words[0] + "-" + i;
-        }
-        plan.settings().put("listeners." + name + ".type", type);
-        plan.settings().put("listeners." + name + ".bind", bind);
-        if (tls) {
-            tls(conf, options, "listeners." + name + ".tls.", plan);
-        }
-        if (type.startsWith("ws")) {
+                (options.word("protocol").equals("websockets") ? "ws" : "mqtt") + (tls ? "s" : "");
+        if (conf.isLocalOnly() && type.equals("mqtt")) {
+            imported.put("tcp", options);
             plan.findings()
                     .changed(
                             "listener",
                             bind,
-                            "serves only the path /mqtt; listeners.NAME.path names another");
-        } else {
-            plan.findings().imported("listener", bind);
+                            "none is configured, so the default loopback listeners apply");
+            return;
         }
+        String name = type + "-" + port;
+        for (int i = 2; imported.containsKey(name); i++) {
+            name = type + "-" + port + "-" + i;
+        }
+        imported.put(name, options);
+        String prefix = "listeners." + name + ".";
+        plan.settings().put(prefix + "type", type);
+        plan.settings().put(prefix + "bind", bind);
+        if (type.startsWith("ws")) {
+            plan.settings().put(prefix + "path", "*");
+        }
+        if (tls) {
+            tls(options, bind, prefix + "tls.");
+        }
+        String displaced = OWN_PORTS.get(port);
+        if (displaced != null) {
+            plan.settings().put(displaced, "127.0.0.1:" + (port + 10_000));
+            plan.findings()
+                    .changed(
+                            "listener",
+                            bind,
+                            "takes the port of "
+                                    + displaced
+                                    + ", which moves to "
+                                    + (port + 10_000));
+        }
+        plan.findings().imported("listener", bind);
     }
 
-    private static void tls(ConfFile conf, Options options, String prefix, ImportPlan plan) {
-        Map<String, Object> settings = plan.settings();
-        BiConsumer<String, String> file =
-                (option, key) ->
-                        options.last(option)
-                                .ifPresent(name -> settings.put(prefix + key, conf.pathOf(name)));
-        file.accept("certfile", "certificate");
-        file.accept("keyfile", "privateKey");
-        if (options.last("tls_version").orElse("").equals("tlsv1.3")) {
-            settings.put(prefix + "protocols", "TLSv1.3");
+    private String defaultHost(Options options) {
+        if (options.has("bind_address")) {
+            return options.word("bind_address");
         }
-        if (options.flag("require_certificate").orElse(false)) {
-            settings.put(prefix + "clientAuth", "required");
-            file.accept("cafile", "clientCa");
-            file.accept("crlfile", "clientCrl");
-            // One key for all listeners: certificates name users only if they do so at each.
-            boolean names = options.flag("use_identity_as_username").orElse(false);
-            Object before =
-                    settings.putIfAbsent("auth.certificate.userName", names ? "cn" : "none");
-            if (before != null && before.equals("cn") != names) {
-                settings.put("auth.certificate.userName", "none");
-                plan.findings()
-                        .changed(
-                                "setting",
-                                "use_identity_as_username",
-                                "differs between listeners, and is off for all: see auth.certificate.userName");
-            }
+        if (conf.isLocalOnly()) {
+            return "127.0.0.1";
+        }
+        return options.word("socket_domain").equals("ipv6") ? "::" : "0.0.0.0";
+    }
+
+    private boolean isLeftOut(Options options, int port, String bind) {
+        String protocol = options.word("protocol");
+        if (port == 0 || !List.of("", "mqtt", "websockets").contains(protocol)) {
+            allObstacles.add(port == 0 ? "listener" : "protocol");
+            plan.findings()
+                    .dropped(
+                            "listener",
+                            bind,
+                            (port == 0 ? "a Unix socket" : "protocol " + protocol)
+                                    + " is not supported");
+            return true;
+        }
+        List<String> obstacles =
+                options.keys().stream()
+                        .filter(
+                                key ->
+                                        isObstacle(key, options, bind)
+                                                && plan.restrictions().enforces(key))
+                        .toList();
+        for (String option : obstacles) {
+            allObstacles.add(option);
+            plan.findings()
+                    .dropped(
+                            "listener",
+                            bind,
+                            "left out, because "
+                                    + option
+                                    + " can't be enforced"
+                                    + Restrictions.hint(option));
+        }
+        // A wildcard address serves both IP versions here.
+        if (obstacles.isEmpty() && !binds.add(bind.replace("[::]", "0.0.0.0"))) {
+            plan.restrictions()
+                    .refuse(
+                            "listener",
+                            bind + " overlaps an earlier listener, which would serve its clients");
+            return true;
+        }
+        return !obstacles.isEmpty();
+    }
+
+    private static boolean isObstacle(String key, Options options, String bind) {
+        return switch (key) {
+            case "mount_point",
+                    "psk_hint",
+                    "bind_interface",
+                    "enable_proxy_protocol",
+                    "websockets_origin",
+                    "tls_engine" ->
+                    options.last(key).isPresent();
+            case "use_subject_as_username", "proxy_protocol_v2_require_tls" ->
+                    options.flag(key).orElse(false);
+            case "tls_keyform" -> !options.word(key).equals("pem");
+            case "socket_domain" -> options.word(key).equals("ipv6") && bind.startsWith("[::]");
+            case "accept_protocol_versions" ->
+                    !List.of(options.last(key).orElse("").split("[,\\h]+"))
+                            .containsAll(List.of("3", "4", "5"));
+            case "require_certificate" ->
+                    options.flag(key).orElse(false) && !verifiesCertificates(options);
+            // Mosquitto rejects every client then.
+            case "use_identity_as_username" ->
+                    options.flag(key).orElse(false)
+                            && options.has("certfile")
+                            && !verifiesCertificates(options);
+            default -> false;
+        };
+    }
+
+    static boolean verifiesCertificates(Options listener) {
+        return listener.flag("require_certificate").orElse(false)
+                && listener.has("certfile")
+                && (listener.has("cafile") || listener.has("capath"));
+    }
+
+    private void tls(Options options, String bind, String prefix) {
+        TlsFiles files = new TlsFiles(conf, options, plan);
+        files.identity("certfile", "keyfile", prefix);
+        String version = options.word("tls_version");
+        boolean restrictsCiphers = options.last("ciphers").isPresent();
+        if (version.equals("tlsv1.3")) {
+            plan.settings().put(prefix + "protocols", "TLSv1.3");
+        } else if (restrictsCiphers && plan.restrictions().enforces("ciphers")) {
+            plan.settings().put(prefix + "protocols", "TLSv1.3");
+            plan.findings()
+                    .loses(
+                            "listener",
+                            bind,
+                            "TLS 1.2 is off, because OpenSSL's ciphers list can't be translated: set tls.ciphers and tls.protocols"
+                                    + Restrictions.hint("ciphers"));
+        } else if (!version.isEmpty() && !version.equals("tlsv1.2")) {
+            plan.findings().loses("listener", bind, "tls_version: clients need at least TLS 1.2");
+        }
+        if (verifiesCertificates(options)) {
+            plan.settings().put(prefix + "clientAuth", "required");
+            files.authorities("cafile", "capath", prefix + "clientCa");
+            files.revocations(prefix + "clientCrl");
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.carillon.api.cli.importer.mosquitto;
 
 import io.carillon.api.cli.connect.Problem;
-import io.carillon.api.cli.importer.Findings;
+import io.carillon.api.cli.importer.ImportPlan;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,6 +56,15 @@ final class Options {
         return line(key).map(Line::value);
     }
 
+    /** The first word of the last value; empty text if the option is absent. */
+    String word(String key) {
+        return line(key).map(Options::firstWord).orElse("");
+    }
+
+    List<String> keys() {
+        return lines.stream().map(Line::key).distinct().toList();
+    }
+
     Optional<Boolean> flag(String key) {
         return line(key).map(Options::flag);
     }
@@ -89,11 +98,10 @@ final class Options {
         lines.forEach(line -> read.add(line.key()));
     }
 
-    void report(Findings findings) {
-        for (String key : lines.stream().map(Line::key).distinct().toList()) {
+    void report(ImportPlan plan) {
+        for (String key : keys()) {
             if (!read.contains(key)) {
-                findings.leftOut(
-                        "setting", key, "is not translated; conf/carillon.yaml shows all keys");
+                OptionCatalog.reportUnread(key, plan);
             }
         }
     }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -87,7 +88,7 @@ class EmqxFuzzTest {
                 data.length,
                 () -> {
                     try {
-                        EmqxImport.read("export", ByteBuffer.wrap(export));
+                        EmqxImport.read("export", ByteBuffer.wrap(export), Set.of());
                     } catch (Problem e) {
                         assertTrue(
                                 e.getMessage().startsWith("export can't be read"), e.getMessage());

@@ -12,14 +12,17 @@ import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.importer.ImportPlan;
 import io.carillon.api.cli.importer.Imported;
 import io.carillon.api.cli.importer.Json;
+import io.carillon.api.cli.importer.Probe;
 import io.carillon.api.v1.ImportResult.Outcome;
 import io.carillon.api.v1.ImportedMessage;
 import io.carillon.api.v1.UserProperty;
+import io.carillon.auth.Identity;
 import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.password.PasswordHash;
 import io.carillon.config.auth.AclKeys;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.node.Broker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -29,6 +32,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +44,7 @@ final class EmqxImportTest {
     @TempDir Path out;
 
     private Imported read(byte[] export) {
-        return Imported.write(EmqxImport.read("export", ByteBuffer.wrap(export)), out);
+        return Imported.write(EmqxImport.read("export", ByteBuffer.wrap(export), Set.of()), out);
     }
 
     private Imported archive() throws IOException {
@@ -82,7 +86,9 @@ final class EmqxImportTest {
         assertTrue(imported.mayPublish("ben", "devices/ben/a"));
         assertFalse(imported.mayPublish("ben", "devices/ann/a"));
         assertTrue(imported.maySubscribe("ben", "news/#"));
-        assertFalse(imported.maySubscribe("ben", "#"));
+        assertTrue(imported.maySubscribe("ben", "#"));
+        assertFalse(imported.maySubscribe("ben", "+"));
+        assertFalse(imported.rules().whyConnect(Identity.absent("x1", "ann", Set.of())).allowed());
         assertTrue(imported.maySubscribe("root", "#"));
         assertTrue(
                 imported.names(Outcome.LEFT_OUT, "access rule").contains("allow publish $SYS/#"));
@@ -208,5 +214,75 @@ final class EmqxImportTest {
 
         String message = assertThrows(Problem.class, () -> read(export)).getMessage();
         assertTrue(message.contains("cluster.hocon includes"), message);
+    }
+
+    private Imported settings(String hocon) throws IOException {
+        return read(EmqxFuzzTest.archive("cluster.hocon", hocon.getBytes(UTF_8)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{allow, all}.|$x/a|true",
+                "{deny, all}.|$x/a|false",
+                "{deny, all, all, [<#>]}.|$SYS/a|false",
+                "{deny, all, subscribe, [{eq, <#>}]}.|$share/g/#|false",
+                "{deny, all, subscribe, [{eq, <#>}]}.|a/#|true",
+                "{allow, all, all, [<a/b>]}. {deny, all, all, [<a/#>]}.|a/b|true",
+                "{allow, all, all, [<%u>]}. {deny, all}.|ann|false",
+                "{deny, all, all, [<$queue/a>]}.|$share/$queue/a|false",
+                "{deny, all, all, [<a/${zone}/b>]}.|a/1/2/b|false",
+                "{deny, {ipaddr, <::1>}, all, [<a>]}.|a|false",
+                "{deny, {user, {re, <^b>}}, all, [<a>]}.|a|true",
+                "{deny, {'or', [{user, <b>}, {user, {re, <^a>}}]}, all, [<a>]}.|a|false",
+                "{allow, {'and', [{user, <ann>}, {zone, <z>}]}, all, [<a>]}. {deny, all}.|a|false",
+                "{deny, all, {subscribe, [{qos, 2}]}, [<a>]}.|a|true"
+            })
+    void theFirstMatchingRuleDecides(String rules, String filter, boolean allowed)
+            throws Exception {
+        Imported imported =
+                settings(
+                        "authorization {no_match = allow, sources = [{type = file, rules = \"\"\""
+                                + rules.replaceAll("[<>]", "\"")
+                                + "\"\"\"}]}");
+        assertEquals(allowed, imported.maySubscribe("ann", filter));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "authorization.future = 1",
+                "listeners.tcp.a.mountpoint = t",
+                "listeners.tcp.a.access_rules = [deny all]",
+                "mqtt.peer_cert_as_username = cn",
+                "zones.z.mqtt.wildcard_subscription = false",
+                "exhook = {servers = [{name = a}]}",
+                "authentication = [{mechanism = password_based, backend = http}, {mechanism = password_based, backend = built_in_database}]"
+            })
+    void aRestrictionWithoutATranslationIsRefused(String hocon) throws IOException {
+        assertEquals(
+                List.of(hocon.substring(0, hocon.indexOf(' '))),
+                settings(hocon).names(Outcome.REFUSED, "setting"));
+        assertFalse(Files.exists(out.resolve("carillon.yaml")));
+    }
+
+    @Test
+    void workersShareAQueue() throws Exception {
+        try (Broker broker = settings("log {}").start();
+                Probe one = new Probe(broker.address("tcp"), "one", null, "");
+                Probe two = new Probe(broker.address("tcp"), "two", null, "")) {
+            assertTrue(
+                    one.subscribe("$queue/jobs")
+                            && two.subscribe("$queue/jobs")
+                            && one.publish("jobs", false));
+            assertEquals(1, one.drain().size() + two.drain().size());
+            assertTrue(
+                    one.unsubscribe("$queue/jobs")
+                            && one.publish("jobs", false)
+                            && one.publish("jobs", false));
+            assertEquals(List.of("jobs", "jobs"), two.drain());
+        }
     }
 }

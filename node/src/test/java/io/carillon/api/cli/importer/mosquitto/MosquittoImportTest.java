@@ -12,6 +12,9 @@ import io.carillon.api.v1.ImportResult.Outcome;
 import io.carillon.api.v1.ImportedSession;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.node.MqttKeys;
+import io.carillon.mqtt.packet.Topic;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -20,6 +23,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +37,7 @@ final class MosquittoImportTest {
 
     private Imported read(String conf) throws IOException {
         Files.writeString(source.resolve("mosquitto.conf"), conf);
-        return Imported.write(MosquittoImport.read(source, List.of()), out);
+        return Imported.write(MosquittoImport.read(source, List.of(), Set.of(), ""), out);
     }
 
     private void copy(String sample) throws IOException {
@@ -93,15 +97,21 @@ final class MosquittoImportTest {
                         Files.getPosixFilePermissions(out.resolve("up-1.password"))));
         assertTrue(imported.mayPublish("ann", "plant/a"));
         assertEquals(List.of("0.0.0.0:1885"), imported.names(Outcome.LEFT_OUT, "listener"));
-        assertEquals(
-                List.of("log_dest", "try_private"), imported.names(Outcome.LEFT_OUT, "setting"));
+        assertEquals(List.of("log_dest"), imported.names(Outcome.LEFT_OUT, "setting"));
+        assertTrue(imported.names(Outcome.CHANGED, "setting").contains("try_private"));
     }
 
     @Test
     void aListenerKeepsAskingForCertificates() throws Exception {
-        for (String name : List.of("ca.pem", "server.pem", "server.key")) {
-            Files.createFile(source.resolve(name));
-        }
+        X509Bundle bundle =
+                new CertificateBuilder()
+                        .ecp256()
+                        .subject("CN=server")
+                        .setIsCertificateAuthority(true)
+                        .buildSelfSigned();
+        Files.writeString(source.resolve("ca.pem"), bundle.getCertificatePEM());
+        Files.writeString(source.resolve("server.pem"), bundle.getCertificatePEM());
+        Files.writeString(source.resolve("server.key"), bundle.getPrivateKeyPEM());
         Imported imported =
                 read(
                         "listener 8883\ncafile ca.pem\ncertfile server.pem\nkeyfile server.key\nrequire_certificate true\nuse_identity_as_username true\n");
@@ -114,6 +124,23 @@ final class MosquittoImportTest {
                 settings.get("listeners.mqtts-8883.tls.clientCa"));
         assertEquals("cn", settings.get("auth.certificate.userName"));
         assertEquals(false, settings.get("auth.allowAnonymous"));
+
+        Files.copy(
+                source.resolve("ca.pem"),
+                Files.createDirectory(source.resolve("cas")).resolve("0123abcd.0"));
+        Files.delete(out.resolve("carillon.yaml"));
+        String tls =
+                "capath cas\ncertfile server.pem\nkeyfile server.key\nrequire_certificate true\n";
+        Imported mixed =
+                read(
+                        "listener 1\n"
+                                + tls
+                                + "use_identity_as_username true\nlistener 2\nciphers HIGH\n"
+                                + tls);
+        mixed.start().close();
+        assertEquals(
+                "none", mixed.plan().settings().get("listeners.mqtts-2.auth.certificateUserName"));
+        assertEquals("TLSv1.3", mixed.plan().settings().get("listeners.mqtts-2.tls.protocols"));
     }
 
     @Test
@@ -139,7 +166,7 @@ final class MosquittoImportTest {
         assertFalse(imported.mayPublish("ann", "plant/keys"));
         assertFalse(imported.mayPublish("ann", "other"));
         assertTrue(imported.maySubscribe("ann", "plant/a/#"));
-        assertFalse(imported.maySubscribe("ann", "plant/keys"));
+        assertFalse(imported.rules().mayReceive(Imported.client("ann"), Topic.of("plant/keys")));
         assertFalse(imported.maySubscribe("ann", "news/#"));
         assertTrue(imported.maySubscribe(null, "news/#"));
         assertFalse(imported.mayPublish(null, "news/a"));
@@ -147,11 +174,12 @@ final class MosquittoImportTest {
 
     @Test
     void rolesAndGroupsThatAreNotDefinedAreReported() {
-        ImportPlan plan = new ImportPlan();
+        ImportPlan plan = new ImportPlan(Set.of());
         DynamicSecurity.read(
                 "d.json",
                 "{'anonymousGroup': 'Guests', 'clients': [{'username': 'ann', 'roles': [{'rolename': 'gone'}]}]}"
                         .replace('\'', '"'),
+                false,
                 plan);
 
         Imported imported = new Imported(plan, Path.of("unwritten"));
@@ -164,7 +192,9 @@ final class MosquittoImportTest {
         Problem problem =
                 assertThrows(
                         Problem.class,
-                        () -> DynamicSecurity.read("d.json", "{} {}", new ImportPlan()));
+                        () ->
+                                DynamicSecurity.read(
+                                        "d.json", "{} {}", false, new ImportPlan(Set.of())));
         assertTrue(
                 problem.getMessage().contains("plugin: malformed JSON at line 1"),
                 problem.getMessage());
@@ -223,7 +253,9 @@ final class MosquittoImportTest {
         String message =
                 assertThrows(
                                 Problem.class,
-                                () -> DynamicSecurity.read("d.json", json, new ImportPlan()))
+                                () ->
+                                        DynamicSecurity.read(
+                                                "d.json", json, false, new ImportPlan(Set.of())))
                         .getMessage();
         assertTrue(
                 message.startsWith("d.json is not a file of the dynamic security plugin"), message);

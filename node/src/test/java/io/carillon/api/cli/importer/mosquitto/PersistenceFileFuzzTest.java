@@ -10,6 +10,7 @@ import io.carillon.api.cli.importer.Imported;
 import io.carillon.testing.Cost;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,7 +38,7 @@ class PersistenceFileFuzzTest {
             assertTrue(e.getMessage().startsWith("the.db "), e.getMessage());
             return;
         }
-        ImportPlan plan = new ImportPlan();
+        ImportPlan plan = new ImportPlan(Set.of());
         new PersistedState(file, plan).translate(true, _ -> false);
         assertEquals(
                 file.clients().stream().map(PersistenceFile.Client::id).distinct().count(),

@@ -1,0 +1,148 @@
+package io.carillon.api.cli.importer.mosquitto;
+
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.importer.ImportPlan;
+import io.carillon.api.cli.importer.SourceFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A file or plugin that authenticates or authorizes clients. */
+record SecuritySource(Kind kind, Path file) {
+    /** {@code UNKNOWN} is a plugin that the importer can't read. */
+    enum Kind {
+        PASSWORDS,
+        ACL,
+        DYNAMIC,
+        UNKNOWN
+    }
+
+    /** The sources of a listener, in the order in which Mosquitto consults them. */
+    static List<SecuritySource> of(Options listener, ConfFile conf, ImportPlan plan) {
+        List<SecuritySource> sources = new ArrayList<>();
+        for (Options scope : List.of(conf.general(), listener)) {
+            List<Options.Line> uses = scope.lines("plugin_use");
+            for (Options.Line use : uses) {
+                if (conf.plugins().stream()
+                        .noneMatch(plugin -> plugin.name().equals(Options.firstWord(use)))) {
+                    throw use.wrong("the name of a plugin_load");
+                }
+            }
+            for (ConfFile.Plugin plugin : conf.plugins()) {
+                if (plugin.name().isEmpty()
+                        ? plugin.owner().equals(scope)
+                        : isUsed(plugin, scope)) {
+                    of(plugin, conf, plan).ifPresent(sources::add);
+                }
+            }
+            scope.last("password_file")
+                    .ifPresent(
+                            name ->
+                                    sources.add(
+                                            new SecuritySource(
+                                                    Kind.PASSWORDS, conf.require(name))));
+            scope.last("acl_file")
+                    .ifPresent(
+                            name -> sources.add(new SecuritySource(Kind.ACL, conf.require(name))));
+        }
+        return sources;
+    }
+
+    /** A plugin that no listener uses was probably meant to protect one. */
+    static void refuseUnused(ConfFile conf, ImportPlan plan) {
+        for (ConfFile.Plugin plugin : conf.plugins()) {
+            if (!plugin.name().isEmpty()
+                    && !isHarmless(plugin)
+                    && conf.listeners().stream().noneMatch(listener -> isUsed(plugin, listener))) {
+                plan.restrictions()
+                        .refuse("plugin_load", "no listener has plugin_use " + plugin.name());
+            }
+        }
+    }
+
+    private static boolean isUsed(ConfFile.Plugin plugin, Options listener) {
+        return listener.lines("plugin_use").stream()
+                .map(Options::firstWord)
+                .anyMatch(plugin.name()::equals);
+    }
+
+    private static boolean isHarmless(ConfFile.Plugin plugin) {
+        return List.of("persist_sqlite", "sparkplug_aware").contains(library(plugin));
+    }
+
+    private static String library(ConfFile.Plugin plugin) {
+        return plugin.path()
+                .replaceFirst("^(?:.*[/\\\\])?mosquitto_(\\w+)\\.(?:so|dll|dylib)$", "$1");
+    }
+
+    private static Optional<SecuritySource> of(
+            ConfFile.Plugin plugin, ConfFile conf, ImportPlan plan) {
+        if (isHarmless(plugin)) {
+            plan.findings()
+                    .leftOut(
+                            "plugin",
+                            plugin.path(),
+                            "does not control access; its function and its data are not imported");
+            return Optional.empty();
+        }
+        return Optional.of(
+                switch (library(plugin)) {
+                    case "dynamic_security" ->
+                            new SecuritySource(
+                                    Kind.DYNAMIC, file(plugin, "config_file", conf, plan));
+                    case "password_file" ->
+                            new SecuritySource(
+                                    Kind.PASSWORDS, file(plugin, "password_file", conf, plan));
+                    case "acl_file" ->
+                            new SecuritySource(Kind.ACL, file(plugin, "acl_file", conf, plan));
+                    default -> {
+                        plan.restrictions()
+                                .refuse(
+                                        plugin.line().key(),
+                                        plugin.path()
+                                                + " may authenticate or authorize clients: replace it with auth.http, auth.jwt or acl.file");
+                        yield new SecuritySource(Kind.UNKNOWN, Path.of(""));
+                    }
+                });
+    }
+
+    private static Path file(
+            ConfFile.Plugin plugin, String option, ConfFile conf, ImportPlan plan) {
+        for (String key : plugin.values().keySet()) {
+            if (!key.equals(option) && !key.equals("password_init_file")) {
+                plan.restrictions().unknown("plugin_opt_" + key);
+            }
+        }
+        String name =
+                plugin.values()
+                        .getOrDefault(
+                                option,
+                                option.equals("config_file") ? "dynamic-security.json" : "");
+        if (name.isEmpty()) {
+            throw new Problem(
+                    plugin.line().place() + ": the plugin needs plugin_opt_" + option + "; add it");
+        }
+        return conf.require(name);
+    }
+
+    /** True if the plugins or their files exist only since Mosquitto 2.1. */
+    static boolean uses21(ConfFile conf) {
+        return conf.plugins().stream()
+                .anyMatch(
+                        plugin ->
+                                switch (library(plugin)) {
+                                    case "password_file", "acl_file" -> true;
+                                    case "dynamic_security" ->
+                                            conf.find(
+                                                            plugin.values()
+                                                                    .getOrDefault(
+                                                                            "config_file",
+                                                                            "dynamic-security.json"))
+                                                    .map(SourceFiles::text)
+                                                    .filter(DynamicSecurity::isOf21)
+                                                    .isPresent();
+                                    default -> isHarmless(plugin);
+                                });
+    }
+}
