@@ -238,6 +238,7 @@ final class ArchitectureTest {
                     .resideOutsideOfPackages(
                             "io.carillon.net..",
                             "io.carillon.bridge..",
+                            "io.carillon.sink.http..",
                             "io.carillon.mqtt.codec..",
                             "io.carillon.node..",
                             "io.carillon.api.http..",

@@ -119,6 +119,10 @@ public final class KafkaTarget implements SinkTarget {
             producer.beginTransaction();
             for (ProducerRecord<byte[], byte[]> record : batch) {
                 sent.add(producer.send(record));
+                if (sent.getLast()
+                        .isDone()) { // fails early: each further send could block for a timeout
+                    sent.getLast().get();
+                }
             }
             var _ = producer.send(positions.record(messages.getLast().position()));
             if (commit) {
@@ -147,7 +151,7 @@ public final class KafkaTarget implements SinkTarget {
         return batch;
     }
 
-    private RecordRefused missingTopic(String topic, @Nullable SinkMessage message) {
+    private RecordRefused missingTopic(String topic, SinkMessage message) {
         return RecordRefused.likely(
                 "the Kafka topic "
                         + topic
@@ -164,9 +168,11 @@ public final class KafkaTarget implements SinkTarget {
     private RecordRefused refusal(
             List<SinkMessage> messages, List<Future<RecordMetadata>> sent, Exception failure)
             throws RecordRefused, IOException {
-        // Kafka may fail a whole batch alike, and then the first failure identifies nothing.
+        // Kafka may fail a whole batch alike, and then one failure identifies nothing.
         boolean single = sent.stream().filter(each -> causeOf(each) != null).count() == 1;
-        for (int i = 0; i < sent.size(); i++) {
+        // Backwards: a record that fails in send() is the last, and passes its error to those
+        // before.
+        for (int i = sent.size() - 1; i >= 0; i--) {
             Throwable cause = causeOf(sent.get(i));
             RecordRefused refusal = cause == null ? null : classify(cause, messages.get(i), single);
             if (refusal != null) {
@@ -191,7 +197,7 @@ public final class KafkaTarget implements SinkTarget {
         if (choseTopic && isCausedBy(cause, UnknownTopicOrPartitionException.class)) {
             String topic = records.of(message).topic();
             missing.add(topic);
-            return missingTopic(topic, single ? message : null);
+            return missingTopic(topic, message);
         }
         String reason = TargetSetup.reason(cause);
         return switch (cause) {
@@ -204,8 +210,7 @@ public final class KafkaTarget implements SinkTarget {
             case TopicAuthorizationException _ ->
                     choseTopic ? RecordRefused.unclear(reason, reason, PATIENCE) : null;
             case RetriableException _ -> null;
-            case ApiException _ ->
-                    RecordRefused.unclear(reason, cause.getClass().getName(), PATIENCE);
+            case ApiException _ -> RecordRefused.unclear(reason, reason, PATIENCE);
             default -> null;
         };
     }
