@@ -23,6 +23,7 @@ import io.grpc.TlsChannelCredentials;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -84,23 +85,38 @@ final class CertificateLoginTest {
                         "admin.tls.privateKey=" + folder.resolve("server.key"),
                         "admin.tls.clientCa=" + folder.resolve("clients-ca.pem"),
                         "admin.tls.clients=boss=admin")) {
-            Instant soon = Instant.now().plusSeconds(4);
-            X509Bundle boss = authority.client("boss", "boss.example", soon);
-            int port = node.broker().adminAddress().orElseThrow().getPort();
-            ManagedChannel channel =
-                    Grpc.newChannelBuilder(
-                                    "127.0.0.1:" + port,
-                                    TlsChannelCredentials.newBuilder()
-                                            .keyManager(boss.toKeyManagerFactory().getKeyManagers())
-                                            .trustManager(authority.trust().getTrustManagers())
-                                            .build())
-                            .build();
-            try {
-                assertEquals(Status.Code.OK, callAdminApi(channel));
-                await().until(() -> callAdminApi(channel) == Status.Code.UNAUTHENTICATED);
-            } finally {
-                channel.shutdownNow();
+            int seconds = 4;
+            while (!losesAccessAfter(seconds, node, authority)) {
+                seconds *= 2;
             }
+        }
+    }
+
+    /** False if the machine was so slow that the certificate expired during the first call. */
+    private static boolean losesAccessAfter(int seconds, Node node, Authority authority)
+            throws Exception {
+        Instant soon = Instant.now().plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS);
+        X509Bundle boss = authority.client("boss", "boss.example", soon);
+        int port = node.broker().adminAddress().orElseThrow().getPort();
+        ManagedChannel channel =
+                Grpc.newChannelBuilder(
+                                "127.0.0.1:" + port,
+                                TlsChannelCredentials.newBuilder()
+                                        .keyManager(boss.toKeyManagerFactory().getKeyManagers())
+                                        .trustManager(authority.trust().getTrustManagers())
+                                        .build())
+                        .build();
+        try {
+            Status.Code first = callAdminApi(channel);
+            if (Instant.now().isAfter(soon)) {
+                return false;
+            }
+            assertEquals(Status.Code.OK, first);
+            await().atMost(seconds + 30, TimeUnit.SECONDS)
+                    .until(() -> callAdminApi(channel) == Status.Code.UNAUTHENTICATED);
+            return true;
+        } finally {
+            channel.shutdownNow();
         }
     }
 
