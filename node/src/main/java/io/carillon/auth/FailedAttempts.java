@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  * ever new ids does. Clients without an id can't be told apart, and have counts for themselves; one
  * that has logged in as that user, from there, has its own.
  *
- * <p>The same wrong password again is no new guess, and counts once.
+ * <p>The same wrong password again is no new guess, and counts once. But a fleet can hold more
+ * stale credentials than the limit, and only a check tells them from good ones. So a rate-limited
+ * client that retries the same credential draws on a separate allowance. That is large and refills
+ * slowly, because stale credentials run out and guesses do not.
  *
  * <p>Memory is fixed, 1 MiB, as in a count-min sketch: a count has a cell in each of two rows,
  * which says when all failures that fell into it are forgotten, and the earlier one holds. So
@@ -42,6 +45,12 @@ public final class FailedAttempts {
     /** How often the limit is free to a user at all addresses. */
     private static final int EVERYWHERE = 10;
 
+    /** How long a credential is recognized after its last use: devices back off for hours. */
+    private static final long REPEAT_SECONDS = TimeUnit.DAYS.toSeconds(1);
+
+    /** The time in which the allowance for retries refills completely. */
+    private static final long RETRY_REFILL_NANOS = TimeUnit.MINUTES.toNanos(10);
+
     private static final byte[] ANY = {};
 
     /** The clients whose failures a cell counts. */
@@ -54,7 +63,9 @@ public final class FailedAttempts {
         /** One that has logged in. */
         KNOWN(4, 1),
         /** One, whoever it tries to be: whether it guesses. */
-        ONE(5, 1);
+        ONE(5, 1),
+        /** Those that retry a credential which was rate-limited. */
+        RETRYING(6, 3);
 
         /** Tells their cells from those of others. */
         private final int tag;
@@ -76,6 +87,7 @@ public final class FailedAttempts {
     private final KeyedHash keyed;
     private final SecretFingerprints wrong;
     private final SecretFingerprints right;
+    private final SecretFingerprints unchecked;
     private final long costNanos;
     private final long mistakeNanos;
     private final LongSupplier clock;
@@ -106,8 +118,9 @@ public final class FailedAttempts {
         this.mistakeNanos = FORGOTTEN_NANOS / Math.max(1, perMinute / 3);
         this.clock = clock;
         this.heldOff = heldOff;
-        this.wrong = new SecretFingerprints(keyed, FORGOTTEN_SECONDS, clock);
-        this.right = new SecretFingerprints(keyed, Long.MAX_VALUE, clock);
+        this.wrong = new SecretFingerprints(keyed, clock);
+        this.right = new SecretFingerprints(keyed, clock);
+        this.unchecked = new SecretFingerprints(keyed, clock);
     }
 
     /** Why what a client shows is not looked at now, which counts; null if it is. */
@@ -137,10 +150,44 @@ public final class FailedAttempts {
         if (right.isKnown(from, user, client)) {
             return isUsedUp(1, Clients.KNOWN, from, user, client);
         }
-        Clients like = guesses(from, client) ? Clients.ALL : harmless(client);
-        return isUsedUp(1, like, from, user)
+        Clients like = isSuspect(from, user, client, shown) ? Clients.ALL : harmless(client);
+        boolean limited = isUsedUp(1, like, from, user)
                 || isUsedUp(like.wide, like, from, ANY)
                 || isUsedUp(EVERYWHERE, like, ANY, user);
+        if (!limited || like == Clients.ALL) {
+            return limited;
+        }
+        byte[] credential = credential(client, shown);
+        if (mayRetry(from, user, credential)) {
+            return false;
+        }
+        if (credential != null) {
+            unchecked.add(from, user, credential);
+        }
+        return true;
+    }
+
+    /** What identifies a retry. SCRAM proofs never repeat, so the client id stands in for them. */
+    private byte @Nullable [] credential(byte[] client, byte @Nullable [] shown) {
+        // Hashed, so that it cannot equal a password.
+        return shown == null && client.length > 0 ? keyed.of(client) : shown;
+    }
+
+    /** True for a client that guesses, or whose repeats cannot be told from guesses. */
+    private boolean isSuspect(byte[] from, byte[] user, byte[] client, byte @Nullable [] shown) {
+        return guesses(from, client) || shown == null && failedBefore(from, user, credential(client, null));
+    }
+
+    private boolean failedBefore(byte[] from, byte[] user, byte @Nullable [] credential) {
+        return credential != null && wrong.wasUsedWithin(REPEAT_SECONDS, from, user, credential);
+    }
+
+    private boolean mayRetry(byte[] from, byte[] user, byte @Nullable [] credential) {
+        if (credential == null || !unchecked.wasUsedWithin(REPEAT_SECONDS, from, user, credential)) {
+            return false;
+        }
+        long refilledAt = Math.max(forgottenAt(cells(Clients.RETRYING, from, ANY)), forgottenAt(cells(Clients.RETRYING, ANY, user)));
+        return refilledAt + costNanos / Clients.RETRYING.wide <= clock.getAsLong() + RETRY_REFILL_NANOS;
     }
 
     /** True if an address has used up the failures of all its users. */
@@ -152,25 +199,31 @@ public final class FailedAttempts {
     public boolean isRepeated(LoginAttempt attempt) {
         byte[] shown = attempt.shown();
         return shown != null
-                && wrong.isKnown(bytes(attempt.address()), attempt.user().getBytes(UTF_8), shown);
+                && wrong.wasUsedWithin(FORGOTTEN_SECONDS, bytes(attempt.address()), attempt.user().getBytes(UTF_8), shown);
     }
 
     /** Counts a failure, unless it is one that was counted already. */
     public void add(LoginAttempt attempt) {
-        if (isRepeated(attempt)) {
-            return;
-        }
         byte[] from = bytes(attempt.address());
         byte[] user = attempt.user().getBytes(UTF_8);
         byte[] client = attempt.clientId().getBytes(UTF_8);
         byte[] shown = attempt.shown();
-        if (shown != null) {
-            wrong.add(from, user, shown);
+        if (failedBefore(from, user, shown)) {
+            return;
         }
-        if (!guesses(from, client)) {
+        byte[] credential = credential(client, shown);
+        if (isSuspect(from, user, client, shown)) {
+            add(Clients.ALL, from, user);
+        } else if (mayRetry(from, user, credential)) {
+            add(Clients.RETRYING.wide, Clients.RETRYING, from, ANY);
+            add(Clients.RETRYING.wide, Clients.RETRYING, ANY, user);
+        } else {
             add(harmless(client), from, user);
+            add(Clients.ALL, from, user);
         }
-        add(Clients.ALL, from, user);
+        if (credential != null) {
+            wrong.add(from, user, credential);
+        }
         add(1, Clients.KNOWN, from, user, client);
         long now = clock.getAsLong();
         update(

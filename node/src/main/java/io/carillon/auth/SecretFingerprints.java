@@ -7,41 +7,47 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 /**
- * Recognizes passwords that were shown before, and keeps none of them: a cell has a part of a keyed
- * hash, and the time. Memory is fixed, 256 KiB; what is newer takes the place of what is older.
+ * Recognizes credentials without storing them: a cell holds part of a keyed hash and the time of
+ * its last use. Memory is fixed at 256 KiB.
  */
 @AnyThread
 final class SecretFingerprints {
     private static final int CELLS = 1 << 15;
 
-    /** Seconds, in the lower bits of a cell; they begin anew after half a year. */
+    /** Cells per bucket. With one, two devices that collide would evict each other forever. */
+    private static final int WAYS = 8;
+
+    /** Seconds, in the lower bits of a cell; they wrap after half a year. */
     private static final long TIME = (1 << 24) - 1;
 
     private final AtomicLongArray cells = new AtomicLongArray(CELLS);
     private final KeyedHash keyed;
-    private final long ageSecondsMax;
     private final LongSupplier clock;
 
     /**
-     * Knows nothing yet.
+     * An empty table.
      *
-     * @param ageSecondsMax for how long a password is known
      * @param clock nanoseconds that begin at 0 and only grow
      */
-    SecretFingerprints(KeyedHash keyed, long ageSecondsMax, LongSupplier clock) {
+    SecretFingerprints(KeyedHash keyed, LongSupplier clock) {
         this.keyed = keyed;
-        this.ageSecondsMax = ageSecondsMax;
         this.clock = clock;
     }
 
-    /** True if just that was shown before; it is known for longer then. */
+    /** True if the credential was added and not evicted. */
     boolean isKnown(byte[]... parts) {
+        return wasUsedWithin(Long.MAX_VALUE, parts);
+    }
+
+    /** A hit counts as a use. */
+    boolean wasUsedWithin(long ageSecondsMax, byte[]... parts) {
         ByteBuffer hash = ByteBuffer.wrap(keyed.of(parts));
-        int cell = hash.getInt() & (CELLS - 1);
-        long known = cells.get(cell);
+        int bucket = hash.getInt() & (CELLS - WAYS);
         long mark = mark(hash);
         long now = seconds();
-        if ((known & ~TIME) != mark || ((now - known) & TIME) > ageSecondsMax) {
+        int cell = find(bucket, mark, now);
+        long known = cells.get(cell);
+        if ((known & ~TIME) != mark || age(known, now) > ageSecondsMax) {
             return false;
         }
         cells.compareAndSet(cell, known, mark | now);
@@ -50,8 +56,29 @@ final class SecretFingerprints {
 
     void add(byte[]... parts) {
         ByteBuffer hash = ByteBuffer.wrap(keyed.of(parts));
-        int cell = hash.getInt() & (CELLS - 1);
-        cells.set(cell, mark(hash) | seconds());
+        int bucket = hash.getInt() & (CELLS - WAYS);
+        long mark = mark(hash);
+        long now = seconds();
+        cells.set(find(bucket, mark, now), mark | now);
+    }
+
+    /** The cell with this mark, or else the least recently used one. */
+    private int find(int bucket, long mark, long now) {
+        int oldest = bucket;
+        for (int cell = bucket; cell < bucket + WAYS; cell++) {
+            long known = cells.get(cell);
+            if ((known & ~TIME) == mark) {
+                return cell;
+            }
+            if (age(known, now) > age(cells.get(oldest), now)) {
+                oldest = cell;
+            }
+        }
+        return oldest;
+    }
+
+    private static long age(long cell, long now) {
+        return cell == 0 ? Long.MAX_VALUE : (now - cell) & TIME;
     }
 
     /** 40 bits of a hash, and never those of an empty cell. */

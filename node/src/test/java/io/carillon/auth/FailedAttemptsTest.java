@@ -1,5 +1,7 @@
 package io.carillon.auth;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -112,6 +114,45 @@ final class FailedAttemptsTest {
         assertFalse(failures.isRepeated(old));
     }
 
+    @ParameterizedTest
+    @CsvSource({"40,1,token", "140,1,token", "140,3600,token", "40,1,no-id", "40,1,scram"})
+    void staleDevicesBehindOneNatDoNotLockOutGoodOnes(int stale, int pauseSeconds, String kind) {
+        for (int round = 0; round < 30; round++) {
+            for (int i = 0; i < stale; i++) {
+                fail(device("retired-" + i, kind));
+            }
+            LoginAttempt good = device("good-" + round, kind);
+            if (failures.refusal(good) != null) {
+                assertTrue(round < 15, "still rate-limited in round " + round);
+                assertNull(failures.refusal(good), "the retry in round " + round);
+            }
+            now += TimeUnit.SECONDS.toNanos(pauseSeconds);
+        }
+    }
+
+    @Test
+    void repeatingEachGuessGainsNothingUnderOneClientId() {
+        assertEquals(5, guessTwice(false));
+    }
+
+    @Test
+    void repeatingEachGuessUnderNewClientIdsIsBounded() {
+        assertEquals(5 + 150, guessTwice(true));
+        now += TimeUnit.MINUTES.toNanos(1);
+        assertEquals(5 + 15, guessTwice(true));
+    }
+
+    @Test
+    void fingerprintsOfALargeFleetDoNotEvictEachOther() {
+        var seen = new SecretFingerprints(new KeyedHash(new byte[32]), () -> now);
+        for (int i = 0; i < 2_000; i++) {
+            seen.add(("token-" + i).getBytes(UTF_8));
+        }
+        for (int i = 0; i < 2_000; i++) {
+            assertTrue(seen.isKnown(("token-" + i).getBytes(UTF_8)));
+        }
+    }
+
     @Test
     void whoTriesManyNamesWaitsAlone() {
         int tried = 0;
@@ -207,6 +248,33 @@ final class FailedAttemptsTest {
             }
         }
         return looked;
+    }
+
+    private int guessTwice(boolean newClientIds) {
+        int checked = 0;
+        for (int i = 0; i < 500; i++) {
+            String password = "guess-" + guesses++;
+            LoginAttempt guess = attempt(HERE, newClientIds ? password : "guesser", "ann", password);
+            boolean first = fail(guess);
+            if (fail(guess) || first) {
+                checked++;
+            }
+        }
+        return checked;
+    }
+
+    /** False if the attempt is rate-limited. */
+    private boolean fail(LoginAttempt attempt) {
+        boolean checked = failures.refusal(attempt) == null;
+        if (checked) {
+            failures.add(attempt);
+        }
+        return checked;
+    }
+
+    private static LoginAttempt device(String name, String kind) {
+        return new LoginAttempt(new InetSocketAddress(HERE, 4000), kind.equals("no-id") ? "" : name, "fleet",
+                kind.equals("scram") ? null : name.getBytes(UTF_8));
     }
 
     private void assertHeldOff(String host, String clientId, String user) {

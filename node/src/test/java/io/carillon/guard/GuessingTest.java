@@ -79,6 +79,15 @@ final class GuessingTest {
         assertEquals(0, node.metric("carillon_logins_total{outcome=\"held-off\"}"));
     }
 
+    @Test
+    void manyDevicesWithDifferentStalePasswordsLockOutNobody() throws Exception {
+        for (int i = 0; i < 80; i++) {
+            assertTrue(logIn("retired-" + i % 40, "ann", "old-" + i % 40).isError());
+        }
+        logIn("phone", "ann", "pencil"); // may be rate-limited once
+        assertEquals(ReasonCode.SUCCESS, logIn("phone", "ann", "pencil"));
+    }
+
     private interface Guess {
         ReasonCode make(int number) throws Exception;
     }
