@@ -215,7 +215,7 @@ mqtt:
   #receiveMax: 256
   # Most unacknowledged QoS 1 and 2 messages to one client
   #maxInflight: 64
-  # The same for a transient session while its client acknowledges promptly; where only mqtt.maxInflight is set, that number
+  # The same for a transient session while its client acknowledges promptly, up to 5 per second of keep-alive; where only mqtt.maxInflight is set, that number
   #maxInflightFast: 1024
   # Most topic aliases that one client may use
   #topicAliasMax: 32

@@ -12,6 +12,12 @@ final class WindowLimit {
     /** With so much in flight only the least number of messages is allowed. */
     static final long GROWN_BYTES_MAX = 256 << 10;
 
+    /**
+     * PINGRESP waits behind everything in flight. A client that suddenly slows to this many
+     * messages a second must still reach it within one keep-alive, or it drops the connection.
+     */
+    private static final int SLOWEST_RATE = 5;
+
     private final int least;
     private final int most;
     private int messages;
@@ -21,9 +27,10 @@ final class WindowLimit {
     private int answered;
     private boolean wasFull;
 
-    WindowLimit(int least, int most) {
+    /** A keep-alive of 0 sets no bound. */
+    WindowLimit(int least, int most, int keepAliveSeconds) {
         this.least = least;
-        this.most = most;
+        this.most = keepAliveSeconds == 0 ? most : Math.clamp((long) keepAliveSeconds * SLOWEST_RATE, least, most);
         this.messages = least;
     }
 

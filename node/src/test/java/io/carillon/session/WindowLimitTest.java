@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class WindowLimitTest {
     private static final QueueLimits LIMITS = new QueueLimits(100_000, 1 << 30, false, 64, 1_024);
 
-    private TransientSession session = new TransientSession(65_535, LIMITS, (_, _) -> {});
+    private TransientSession session = new TransientSession(65_535, 0, LIMITS, (_, _) -> {});
     private long now = 1_000_000;
     private int payloadBytes = 10;
 
@@ -42,10 +42,20 @@ final class WindowLimitTest {
         assertEquals(List.of(64, 128), rounds(2, 1));
     }
 
+    @Test
+    void theKeepAliveBoundsWhatPrecedesAPingresp() {
+        session = new TransientSession(65_535, 10, LIMITS, (_, _) -> {});
+        assertEquals(List.of(64, 64, 64), rounds(3, 1));
+        session = new TransientSession(65_535, 60, LIMITS, (_, _) -> {});
+        assertEquals(List.of(64, 128, 256, 300, 300), rounds(5, 1));
+        session = new TransientSession(65_535, 65_535, LIMITS, (_, _) -> {});
+        assertEquals(1_024, rounds(7, 1).getLast());
+    }
+
     /** [MQTT-3.3.4-9] */
     @Test
     void neverPassesTheReceiveMaximum() {
-        session = new TransientSession(100, LIMITS, (_, _) -> {});
+        session = new TransientSession(100, 0, LIMITS, (_, _) -> {});
         assertEquals(List.of(64, 100, 100), rounds(3, 1));
     }
 
@@ -54,7 +64,7 @@ final class WindowLimitTest {
         payloadBytes = 2_047;
         assertEquals(List.of(64, 128, 128, 128), rounds(4, 1));
         payloadBytes = 100_000;
-        session = new TransientSession(65_535, LIMITS, (_, _) -> {});
+        session = new TransientSession(65_535, 0, LIMITS, (_, _) -> {});
         assertEquals(List.of(64, 64, 64), rounds(3, 1));
     }
 

@@ -31,8 +31,7 @@ public class TransientStep {
 
     private final TransientSession session =
             new TransientSession(
-                    RECEIVE_MAXIMUM,
-                    LIMITS,
+                    RECEIVE_MAXIMUM, 0, LIMITS,
                     (delivery, cause) -> {
                         throw new IllegalStateException(delivery + " dropped: " + cause);
                     });

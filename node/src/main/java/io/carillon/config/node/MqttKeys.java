@@ -189,7 +189,7 @@ public final class MqttKeys {
                     "mqtt.maxInflightFast",
                     Types.integer(1, 65_535),
                     "1024",
-                    "The same for a transient session while its client acknowledges promptly; where"
+                    "The same for a transient session while its client acknowledges promptly, up to 5 per second of keep-alive; where"
                             + " only mqtt.maxInflight is set, that number");
 
     public static final Key<Integer> TOPIC_ALIAS_MAX =

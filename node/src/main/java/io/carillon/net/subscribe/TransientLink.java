@@ -51,7 +51,7 @@ public final class TransientLink implements SessionLink {
                         connection,
                         broker,
                         client,
-                        negotiated.connect().properties().receiveMaximum());
+                        negotiated.connect().properties().receiveMaximum(), negotiated.keepAliveSeconds());
         this.session = subscriber.session();
     }
 

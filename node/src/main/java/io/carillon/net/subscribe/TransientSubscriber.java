@@ -52,14 +52,14 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private int accountedInFlight;
 
     TransientSubscriber(
-            ClientConnection connection, Broker broker, Client client, int receiveMaximum) {
+            ClientConnection connection, Broker broker, Client client, int receiveMaximum, int keepAliveSeconds) {
         this.connection = connection;
         this.broker = broker;
         this.clientId = client.id();
         this.identity = client.identity();
         this.rules = broker.access().generation();
         this.filtered = broker.access().filtersDeliveries(identity);
-        this.session = new TransientSession(receiveMaximum, broker.limits().queue(), this);
+        this.session = new TransientSession(receiveMaximum, keepAliveSeconds, broker.limits().queue(), this);
     }
 
     TransientSession session() {
