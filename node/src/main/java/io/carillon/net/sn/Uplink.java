@@ -1,5 +1,6 @@
 package io.carillon.net.sn;
 
+import io.carillon.net.connection.PacketSizeLimit;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
@@ -77,7 +78,7 @@ final class Uplink implements Link.Owner {
                         new ConnectProperties(
                                 expiry,
                                 WINDOW,
-                                gateway.settings().messageBytesMax(),
+                                PacketSizeLimit.of(next, gateway.settings().messageBytesMax()),
                                 0,
                                 false,
                                 false,

@@ -53,6 +53,21 @@ final class DtlsListenerTest {
         }
     }
 
+    @Test
+    void reorderedRecordsAreDeliveredAndReplayedOnesAreNot() throws Exception {
+        try (ListenersUnderTest open = open();
+                DtlsClient client = client(open.address("a"))) {
+            client.handshake();
+            byte[] first = client.wrap(ByteBuffer.wrap(bytes(1)));
+            byte[] second = client.wrap(ByteBuffer.wrap(bytes(2)));
+            List.of(second, first, second, first).forEach(client.socket::send);
+            client.send(bytes(3));
+            for (int expected : new int[] {2, 1, 3}) {
+                assertArrayEquals(bytes(expected), client.receive());
+            }
+        }
+    }
+
     /** A client that is started anew at the same port has another session. */
     @Test
     void aNewHandshakeReplacesTheOldOne() throws Exception {
@@ -111,7 +126,9 @@ final class DtlsListenerTest {
             byte[] hello = stranger.wrap(ByteBuffer.allocate(0));
             hello[VERSION_AT] = 1; // no version of DTLS
             byte[] tooLong = Arrays.copyOf(bytes(23, 0xFE, 0xFD, 0, 1, 0, 0, 0, 0, 0, 9, 27), 40);
-            for (byte[] each : List.of(hello, tooLong)) {
+            byte[] noType = bytes(99, 0xFE, 0xFD, 0, 1, 0, 0, 0, 0, 0, 9, 0, 1, 0);
+            byte[] noVersion = bytes(23, 3, 3, 0, 1, 0, 0, 0, 0, 0, 9, 0, 1, 0);
+            for (byte[] each : List.of(hello, tooLong, noType, noVersion)) {
                 client.socket.send(each);
                 client.send(each);
                 assertArrayEquals(each, client.receive());

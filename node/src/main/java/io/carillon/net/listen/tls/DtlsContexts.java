@@ -30,19 +30,26 @@ public final class DtlsContexts {
     /** What DTLS adds to a packet, at most. */
     private static final int OVERHEAD_BYTES = 100;
 
+    /** The largest datagram that is read: a full record, as a certificate chain may fill. */
+    public static final int RECEIVE_BYTES = 17 << 10;
+
+    /**
+     * Above the JDK's largest record. It would halve a lower limit during retransmissions, and then
+     * truncate application data. {@link DtlsOutput} fragments the handshake instead.
+     */
+    private static final int ENGINE_PACKET_BYTES = 20 << 10;
+
     private final TlsMaterial material;
     private final ClientAuth clientAuth;
-    private final int packetBytesMax;
     private final KeyManager[] keys;
     private final TrustManager[] trust;
     private final int secret = ThreadLocalRandom.current().nextInt();
     private final @Nullable SSLContext[] contexts = new @Nullable SSLContext[CONTEXTS];
 
-    DtlsContexts(TlsMaterial material, ClientAuth clientAuth, int datagramBytesMax)
+    DtlsContexts(TlsMaterial material, ClientAuth clientAuth)
             throws TlsException {
         this.material = material;
         this.clientAuth = clientAuth;
-        this.packetBytesMax = packetBytes(datagramBytesMax);
         try {
             this.keys = TlsManagers.keys(material.server());
             this.trust = trust(material);
@@ -73,7 +80,7 @@ public final class DtlsContexts {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(false);
         SSLParameters parameters = engine.getSSLParameters();
-        parameters.setMaximumPacketSize(packetBytesMax);
+        parameters.setMaximumPacketSize(ENGINE_PACKET_BYTES);
         parameters.setNeedClientAuth(clientAuth == ClientAuth.REQUIRED);
         if (clientAuth == ClientAuth.OPTIONAL) {
             parameters.setWantClientAuth(true);

@@ -1,5 +1,6 @@
 package io.carillon.net.listen.tls;
 
+import io.carillon.net.connection.PacketSizeLimit;
 import io.carillon.config.listener.ClientAuth;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.listen.channel.ListenCounts;
@@ -38,6 +39,10 @@ public final class DtlsGate extends ChannelDuplexHandler {
     private static final int UNUSED_MAX = 4_096;
 
     private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    /** For the handshake and the first packet: clients back off exponentially after each loss. */
+    private static final long HANDSHAKE_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
+
     private static final int SCRATCH_BYTES = 32 << 10;
 
     private final String listener;
@@ -74,7 +79,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
         this.datagramBytesMax = datagramBytesMax;
         this.rate = rate;
         this.counts = counts;
-        this.contexts = new DtlsContexts(material.get(), clientAuth, datagramBytesMax);
+        this.contexts = new DtlsContexts(material.get(), clientAuth);
     }
 
     @Override
@@ -94,13 +99,16 @@ public final class DtlsGate extends ChannelDuplexHandler {
         DtlsHello hello = any == null || session != null && session.isOf(any) ? null : any;
         try {
             if (hello != null) {
-                greet(context, client, hello);
+                greet(context, client, hello, datagram.content().nioBuffer());
             } else if (session != null) {
-                session.receive(
-                        datagram.content().nioBuffer(),
-                        plain ->
-                                context.fireChannelRead(
-                                        new DatagramPacket(plain, datagram.recipient(), client)));
+                if (any != null && any.hasCookie()) {
+                    session.retransmit();
+                }
+                boolean wasConfirmed = session.isConfirmed();
+                session.receive(datagram.content().nioBuffer(), plain -> deliver(context, datagram.replace(plain)));
+                if (!wasConfirmed && session.isConfirmed()) {
+                    session.unusedSince(now(context));
+                }
                 answer(context, client, session);
             }
         } catch (SSLException | GeneralSecurityException | TlsException e) {
@@ -114,7 +122,14 @@ public final class DtlsGate extends ChannelDuplexHandler {
         }
     }
 
-    private void greet(ChannelHandlerContext context, InetSocketAddress client, DtlsHello hello)
+    /** An oversized packet is cut, as on a plain socket, and so counts as malformed. */
+    private void deliver(ChannelHandlerContext context, DatagramPacket packet) {
+        ByteBuf plain = packet.content();
+        plain.writerIndex(Math.min(plain.writerIndex(), DtlsContexts.packetBytes(datagramBytesMax)));
+        context.fireChannelRead(packet);
+    }
+
+    private void greet(ChannelHandlerContext context, InetSocketAddress client, DtlsHello hello, ByteBuffer datagram)
             throws SSLException, GeneralSecurityException, TlsException {
         if (hello.hasCookie() && rate != null && rate.isUsedUp(client.getAddress())) {
             counts.overRate().increment(); // before keys cost anything
@@ -123,9 +138,11 @@ public final class DtlsGate extends ChannelDuplexHandler {
         DtlsSession begun = new DtlsSession(contexts().engine(client.getAddress()), scratch, hello);
         begun.receive(ByteBuffer.wrap(hello.first()), ByteBuf::release);
         if (hello.hasCookie()) {
-            begun.takeAnswers().forEach(ByteBuf::release); // it has that one
-            begun.receive(ByteBuffer.wrap(hello.bytes()), ByteBuf::release);
-            if (begun.isPastCookies()) {
+            List<ByteBuf> request = begun.takeAnswers();
+            boolean verified = request.stream().anyMatch(hello::answers);
+            request.forEach(ByteBuf::release); // the client has it already
+            begun.receive(verified ? datagram : ByteBuffer.wrap(hello.bytes()), ByteBuf::release);
+            if (verified) {
                 if (rate != null) {
                     var _ = rate.admits(client.getAddress()); // nobody else can use it up
                 }
@@ -154,7 +171,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
     private DtlsContexts contexts() throws TlsException {
         TlsMaterial present = material.get();
         if (!contexts.isOf(present)) {
-            contexts = new DtlsContexts(present, clientAuth, datagramBytesMax);
+            contexts = new DtlsContexts(present, clientAuth);
         }
         return contexts;
     }
@@ -198,12 +215,13 @@ public final class DtlsGate extends ChannelDuplexHandler {
     private void look(ChannelHandlerContext context) {
         for (Map.Entry<InetSocketAddress, DtlsSession> each : List.copyOf(unused.entrySet())) {
             DtlsSession session = each.getValue();
-            if (now(context) - session.unusedSince() > UNUSED_NANOS_MAX) {
+            boolean patient = !session.isConfirmed() && unused.size() < UNUSED_MAX / 2;
+            if (now(context) - session.unusedSince() > (patient ? HANDSHAKE_NANOS_MAX : UNUSED_NANOS_MAX)) {
                 end(context, each.getKey(), session, "no client uses it");
                 continue;
             }
             try {
-                session.resend();
+                session.tick();
                 answer(context, each.getKey(), session);
             } catch (SSLException e) {
                 end(context, each.getKey(), session, String.valueOf(e.getMessage()));
@@ -231,6 +249,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
             return;
         }
         certified.add(connection, session.agreed());
+        PacketSizeLimit.set(connection, session.recordBytesMax());
         session.link(connection);
         unused.remove(client, session);
         connection

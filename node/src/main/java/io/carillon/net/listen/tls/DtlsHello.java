@@ -1,13 +1,15 @@
 package io.carillon.net.listen.tls;
 
+import java.util.Arrays;
+import io.netty.buffer.Unpooled;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ClientHello of DTLS that fills its datagram, with the cookie by which the client shows that it
- * can be reached where it says. Source: RFC 6347, 4.1, 4.2.1 and 4.2.2.
+ * A DTLS ClientHello, or its first fragment, with the cookie that proves the client's address.
+ * Source: RFC 6347, 4.1, 4.2.1 and 4.2.2.
  *
- * @param bytes the datagram
+ * @param bytes the first record of the datagram
  * @param cookieAt where the length of the cookie stands
  */
 record DtlsHello(byte[] bytes, int cookieAt) {
@@ -19,20 +21,27 @@ record DtlsHello(byte[] bytes, int cookieAt) {
     private static final int MESSAGE_AT = 13;
     private static final int MESSAGE_LENGTH_AT = 14;
     private static final int MESSAGE_SEQUENCE_AT = 17;
+    private static final int FRAGMENT_OFFSET_AT = 19;
     private static final int FRAGMENT_LENGTH_AT = 22;
 
+    /** Behind the headers and the version; a HelloVerifyRequest has its cookie there. */
+    private static final int RANDOM_AT = 25 + 2;
+
     /** Behind the message's header, its version and its random bytes. */
-    private static final int SESSION_AT = 25 + 2 + 32;
+    private static final int SESSION_AT = RANDOM_AT + 32;
 
     /** Null if the datagram is something else. */
     static @Nullable DtlsHello read(ByteBuf datagram) {
         int start = datagram.readerIndex();
-        int size = datagram.readableBytes();
-        if (size <= SESSION_AT
+        if (datagram.readableBytes() <= SESSION_AT) {
+            return null;
+        }
+        int size = MESSAGE_AT + datagram.getUnsignedShort(start + RECORD_LENGTH_AT);
+        if (size > datagram.readableBytes()
                 || datagram.getUnsignedByte(start) != HANDSHAKE
                 || datagram.getUnsignedShort(start + EPOCH_AT) != 0
                 || datagram.getUnsignedByte(start + MESSAGE_AT) != CLIENT_HELLO
-                || datagram.getUnsignedShort(start + RECORD_LENGTH_AT) != size - MESSAGE_AT) {
+                || datagram.getUnsignedMedium(start + FRAGMENT_OFFSET_AT) != 0) {
             return null;
         }
         int cookieAt = SESSION_AT + 1 + datagram.getUnsignedByte(start + SESSION_AT);
@@ -50,6 +59,19 @@ record DtlsHello(byte[] bytes, int cookieAt) {
 
     boolean hasCookie() {
         return cookieLength() > 0;
+    }
+
+    /** Identifies the handshake: retransmissions differ in record number and fragmentation. */
+    byte[] random() {
+        return Arrays.copyOfRange(bytes, RANDOM_AT, SESSION_AT);
+    }
+
+    /** True if the record is a HelloVerifyRequest for the cookie that this hello carries. */
+    boolean answers(ByteBuf request) {
+        int length = 1 + cookieLength();
+        return request.readableBytes() == RANDOM_AT + length
+                && request.getByte(MESSAGE_AT) == DtlsFragment.HELLO_VERIFY_REQUEST
+                && request.slice(RANDOM_AT, length).equals(Unpooled.wrappedBuffer(bytes, cookieAt, length));
     }
 
     /** The client's first hello, which was answered with the cookie: the same without it. */

@@ -19,17 +19,25 @@ import javax.net.ssl.SSLSession;
 /** DTLS with one client, from its second hello on. Source: RFC 6347. */
 @OnEventLoop
 final class DtlsSession {
-    private static final int LENGTH_AT = 11;
-    private static final int MESSAGE_AT = 13;
-    private static final int HELLO_VERIFY_REQUEST = 3;
+    /** A flight that is unanswered for this long is sent in smaller fragments. */
+    private static final int SHRINK_AFTER_SECONDS = 4;
+
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final SSLEngine engine;
     private final ByteBuffer scratch;
-    private final int hello;
+    private final byte[] clientRandom;
+    private final DtlsOutput output = new DtlsOutput();
+    private final DtlsDuplicates duplicates = new DtlsDuplicates();
 
-    /** For the client, each a datagram. */
-    private final List<ByteBuf> answers = new ArrayList<>(1);
+    /** The engine repeats its last flight once, immediately, and never again. That copy is held back here until the client shows that it needs it. */
+    private final List<DtlsRecord> lastFlight = new ArrayList<>(0);
+
+    /** Application data has arrived, so the client has finished the handshake too. */
+    private boolean confirmed;
+
+    private int handshakeSeconds;
+    private boolean retransmittedThisSecond;
 
     /** Connections that rest on it. */
     private final List<Channel> links = new ArrayList<>(1);
@@ -44,64 +52,93 @@ final class DtlsSession {
     DtlsSession(SSLEngine engine, ByteBuffer scratch, DtlsHello hello) {
         this.engine = engine;
         this.scratch = scratch;
-        this.hello = Arrays.hashCode(hello.bytes());
+        this.clientRandom = hello.random();
     }
 
-    /** True unless the next answer asks for a cookie: the one that came was none of ours. */
-    boolean isPastCookies() {
-        return !answers.isEmpty()
-                && answers.getFirst().getUnsignedByte(MESSAGE_AT) != HELLO_VERIFY_REQUEST;
+    boolean isConfirmed() {
+        return confirmed;
+    }
+
+    int recordBytesMax() {
+        return output.recordBytesMax();
     }
 
     /** True if it began with that hello, which came again. */
     boolean isOf(DtlsHello other) {
-        return hello == Arrays.hashCode(other.bytes());
+        return Arrays.equals(clientRandom, other.random());
     }
 
     boolean isEstablished() {
         return engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING
-                && engine.getSession().getCipherSuite().indexOf("_NULL_") < 0;
+                && hasKeys();
+    }
+
+    private boolean hasKeys() {
+        return !engine.getSession().getCipherSuite().contains("_NULL_");
     }
 
     /** What the client is to be sent for all that was done; once. */
     List<ByteBuf> takeAnswers() {
-        List<ByteBuf> taken = List.copyOf(answers);
-        answers.clear();
-        return taken;
+        return output.drain();
     }
 
-    /** Takes a datagram, and hands on what was in it. */
+    /** Processes a datagram and passes on its application data. */
     void receive(ByteBuffer datagram, Consumer<ByteBuf> plain) throws SSLException {
-        while (isWhole(datagram)) {
-            scratch.clear();
-            SSLEngineResult result = engine.unwrap(datagram, scratch);
-            if (scratch.flip().hasRemaining()) {
-                plain.accept(Unpooled.copiedBuffer(scratch));
-            }
-            goOn();
-            if (result.getStatus() != Status.OK || result.bytesConsumed() == 0) {
-                return;
+        for (DtlsRecord record = DtlsRecord.next(datagram); record != null; record = DtlsRecord.next(datagram)) {
+            if (confirmed) {
+                if (record.isEncrypted()) {
+                    unwrap(record, plain);
+                }
+            } else if (isEstablished() && (record.type() == DtlsRecord.HANDSHAKE || !record.isEncrypted())) {
+                retransmit();
+            } else if (record.isPlainHandshake()) {
+                for (DtlsRecord part : duplicates.newParts(record)) {
+                    unwrap(part, plain);
+                }
+            } else {
+                unwrap(record, plain);
             }
         }
     }
 
-    /**
-     * False for a record that says to be longer than its datagram. Anybody can forge one, and
-     * Java's engines end the session for some.
-     */
-    private static boolean isWhole(ByteBuffer datagram) {
-        int bytes = datagram.remaining() - MESSAGE_AT;
-        return bytes > 0 && datagram.getChar(datagram.position() + LENGTH_AT) <= bytes;
+    private void unwrap(DtlsRecord record, Consumer<ByteBuf> plain) throws SSLException {
+        scratch.clear();
+        engine.unwrap(record.bytes().duplicate(), scratch);
+        if (scratch.flip().hasRemaining() && record.isEncrypted() && duplicates.accept(record.number())) {
+            confirmed = true;
+            lastFlight.clear();
+            plain.accept(Unpooled.copiedBuffer(scratch));
+        }
+        goOn();
     }
 
-    /** Sends a packet. */
+    /** Sends a packet, unless it exceeds a record: the engine would truncate it. */
     void send(ByteBuffer plain) throws SSLException {
-        wrap(plain);
+        if (plain.remaining() <= recordBytesMax()) {
+            wrap(plain);
+        }
     }
 
-    /** The client may not have got our part of the handshake: sends it again. */
-    void resend() throws SSLException {
-        if (engine.getHandshakeStatus() == HandshakeStatus.NEED_UNWRAP) {
+    /** Called once a second: retransmits an unanswered flight with exponential backoff. */
+    void tick() throws SSLException {
+        retransmittedThisSecond = false;
+        if (!isEstablished() && Integer.bitCount(++handshakeSeconds) == 1) {
+            if (handshakeSeconds >= SHRINK_AFTER_SECONDS) {
+                output.shrinkFragments();
+            }
+            retransmit();
+        }
+    }
+
+    /** Sends the last flight again; at most once a second, since a request can be forged. */
+    void retransmit() throws SSLException {
+        if (retransmittedThisSecond) {
+            return;
+        }
+        retransmittedThisSecond = true;
+        if (isEstablished()) {
+            output.addPacked(lastFlight);
+        } else if (engine.getHandshakeStatus() == HandshakeStatus.NEED_UNWRAP) {
             wrap(NOTHING);
             goOn();
         }
@@ -145,10 +182,16 @@ final class DtlsSession {
     }
 
     private SSLEngineResult wrap(ByteBuffer plain) throws SSLException {
+        boolean finished = engine.getHandshakeSession() == null && hasKeys();
         scratch.clear();
         SSLEngineResult result = engine.wrap(plain, scratch);
         if (scratch.flip().hasRemaining()) {
-            answers.add(Unpooled.copiedBuffer(scratch));
+            DtlsRecord record = new DtlsRecord(scratch);
+            if (finished && !confirmed && record.type() != DtlsRecord.APPLICATION_DATA && record.type() != DtlsRecord.ALERT) {
+                lastFlight.add(record.with(record.number(), record.body()));
+            } else {
+                output.add(record);
+            }
         }
         return result;
     }
