@@ -14,6 +14,7 @@ groups:
             queue-full: a durable session is away or too slow; see carillon_queue_messages and mqtt.queue. slow-reader: clients
             do not read their QoS 0 messages fast enough. too-large: a client takes only smaller packets. no-leader-qos0:
             a shard had no leader. not-allowed: clients subscribe to what the access rules no longer allow them; disconnect them.
+            poison-topic: subscribers disconnect on a control character in a topic; the log names its publisher.
 
       - alert: CarillonMessagesRefused
         expr: sum by (job, node) (rate(carillon_publishes_refused_total{cause="not-stored"}[5m])) > 0

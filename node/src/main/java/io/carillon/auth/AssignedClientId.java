@@ -20,7 +20,7 @@ public final class AssignedClientId {
         return START + UUID.randomUUID().toString().replace("-", "");
     }
 
-    static boolean isAssigned(String clientId) {
+    public static boolean isAssigned(String clientId) {
         return FORM.matcher(clientId).matches();
     }
 }

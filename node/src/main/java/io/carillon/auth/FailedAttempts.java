@@ -151,9 +151,10 @@ public final class FailedAttempts {
             return isUsedUp(1, Clients.KNOWN, from, user, client);
         }
         Clients like = isSuspect(from, user, client, shown) ? Clients.ALL : harmless(client);
-        boolean limited = isUsedUp(1, like, from, user)
-                || isUsedUp(like.wide, like, from, ANY)
-                || isUsedUp(EVERYWHERE, like, ANY, user);
+        boolean limited =
+                isUsedUp(1, like, from, user)
+                        || isUsedUp(like.wide, like, from, ANY)
+                        || isUsedUp(EVERYWHERE, like, ANY, user);
         if (!limited || like == Clients.ALL) {
             return limited;
         }
@@ -175,7 +176,8 @@ public final class FailedAttempts {
 
     /** True for a client that guesses, or whose repeats cannot be told from guesses. */
     private boolean isSuspect(byte[] from, byte[] user, byte[] client, byte @Nullable [] shown) {
-        return guesses(from, client) || shown == null && failedBefore(from, user, credential(client, null));
+        return guesses(from, client)
+                || shown == null && failedBefore(from, user, credential(client, null));
     }
 
     private boolean failedBefore(byte[] from, byte[] user, byte @Nullable [] credential) {
@@ -183,11 +185,16 @@ public final class FailedAttempts {
     }
 
     private boolean mayRetry(byte[] from, byte[] user, byte @Nullable [] credential) {
-        if (credential == null || !unchecked.wasUsedWithin(REPEAT_SECONDS, from, user, credential)) {
+        if (credential == null
+                || !unchecked.wasUsedWithin(REPEAT_SECONDS, from, user, credential)) {
             return false;
         }
-        long refilledAt = Math.max(forgottenAt(cells(Clients.RETRYING, from, ANY)), forgottenAt(cells(Clients.RETRYING, ANY, user)));
-        return refilledAt + costNanos / Clients.RETRYING.wide <= clock.getAsLong() + RETRY_REFILL_NANOS;
+        long refilledAt =
+                Math.max(
+                        forgottenAt(cells(Clients.RETRYING, from, ANY)),
+                        forgottenAt(cells(Clients.RETRYING, ANY, user)));
+        return refilledAt + costNanos / Clients.RETRYING.wide
+                <= clock.getAsLong() + RETRY_REFILL_NANOS;
     }
 
     /** True if an address has used up the failures of all its users. */
@@ -199,7 +206,11 @@ public final class FailedAttempts {
     public boolean isRepeated(LoginAttempt attempt) {
         byte[] shown = attempt.shown();
         return shown != null
-                && wrong.wasUsedWithin(FORGOTTEN_SECONDS, bytes(attempt.address()), attempt.user().getBytes(UTF_8), shown);
+                && wrong.wasUsedWithin(
+                        FORGOTTEN_SECONDS,
+                        bytes(attempt.address()),
+                        attempt.user().getBytes(UTF_8),
+                        shown);
     }
 
     /** Counts a failure, unless it is one that was counted already. */

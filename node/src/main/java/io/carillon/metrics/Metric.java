@@ -94,6 +94,8 @@ public enum Metric {
     PUBLISH_BYTES_SENT(COUNTER, "publish.payload.bytes", "direction", "sent", "Bytes of payload"),
     PUBLISHES_NOT_AUTHORIZED(
             COUNTER, "publishes.refused", "cause", "not-authorized", "PUBLISHes not accepted"),
+    PUBLISHES_POISON_TOPIC(
+            COUNTER, "publishes.refused", "cause", "poison-topic", "PUBLISHes not accepted"),
     PUBLISHES_REFUSED(
             COUNTER, "publishes.refused", "cause", "not-stored", "PUBLISHes not accepted"),
     PUBLISHES_DUPLICATE(COUNTER, "publishes.duplicate", "Messages that a shard already had"),
@@ -114,6 +116,7 @@ public enum Metric {
     DROPPED_EXPIRED(COUNTER, "dropped", "cause", "expired", "Messages not delivered"),
     DROPPED_TOO_LARGE(COUNTER, "dropped", "cause", "too-large", "Messages not delivered"),
     DROPPED_SLOW_READER(COUNTER, "dropped", "cause", "slow-reader", "Messages not delivered"),
+    DROPPED_POISON_TOPIC(COUNTER, "dropped", "cause", "poison-topic", "Messages not delivered"),
     DROPPED_NOT_ALLOWED(COUNTER, "dropped", "cause", "not-allowed", "Messages not delivered"),
     DROPPED_OFFLINE(COUNTER, "dropped", "cause", "offline-qos0", "Messages not delivered"),
     DROPPED_NO_LEADER(COUNTER, "dropped", "cause", "no-leader-qos0", "Messages not delivered"),
@@ -283,6 +286,7 @@ public enum Metric {
                     DROPPED_TOO_LARGE,
                     DROPPED_SLOW_READER,
                     DROPPED_NOT_ALLOWED,
+                    DROPPED_POISON_TOPIC,
                     DROPPED_OFFLINE,
                     DROPPED_NO_LEADER);
 

@@ -54,6 +54,7 @@ public final class ConnectionFactory {
                         broker.routes(),
                         broker.retained(),
                         access,
+                        broker.poisonTopics(),
                         broker.clock()),
                 open.unguarded());
     }

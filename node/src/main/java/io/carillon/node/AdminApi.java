@@ -206,6 +206,7 @@ record AdminApi(
                         core.trie(),
                         core.shards(),
                         core.messages(),
+                        core.poisonTopics(),
                         config().get(MqttKeys.MAX_PACKET_SIZE),
                         core.time()),
                 diagnosis(history),

@@ -183,6 +183,7 @@ public final class Broker implements AutoCloseable {
                         .read(Metric.OVERLOAD, () -> overload.relief().value)
                         .read(Metric.FLAPPING_BANS, flapping::banned)
                         .read(Metric.ADMIN_UNKNOWN, adminCounts.unknown()::sum)
+                        .read(Metric.PUBLISHES_POISON_TOPIC, core.poisonTopics()::rejected)
                         .read(Metric.ADMIN_NOT_ALLOWED, adminCounts.notAllowed()::sum);
         if (store instanceof RocksStore disk) {
             parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));

@@ -7,9 +7,11 @@ import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.StorageKeys;
 import io.carillon.delivery.MessageRouter;
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
@@ -71,6 +73,7 @@ record Core(
         ShardMetrics shardMetrics,
         ShardDelivery shardDelivery,
         Router router,
+        PoisonTopics poisonTopics,
         MessageRouter messages) {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
@@ -181,6 +184,7 @@ record Core(
                 shardMetrics,
                 shardDelivery,
                 router,
+                new PoisonTopics(config.get(MqttKeys.REJECT_CONTROL_CHARACTERS), time),
                 deployment.messages(router));
     }
 
@@ -202,6 +206,7 @@ record Core(
                         new AuthorizedRetained(deployment.retainedOr(shards), access.rights()),
                         sys),
                 access.access(),
+                poisonTopics,
                 time);
     }
 

@@ -48,6 +48,7 @@ final class Counters {
                     Map.entry(
                             Metric.SUBSCRIPTIONS_NOT_AUTHORIZED,
                             NetCount.SUBSCRIPTIONS_NOT_AUTHORIZED),
+                    Map.entry(Metric.DROPPED_POISON_TOPIC, NetCount.DROPPED_POISON_TOPIC),
                     Map.entry(Metric.DROPPED_TOO_LARGE, NetCount.DROPPED_TOO_LARGE),
                     Map.entry(Metric.DROPPED_SLOW_READER, NetCount.DROPPED_SLOW_READER),
                     Map.entry(Metric.DROPPED_NOT_ALLOWED, NetCount.DROPPED_NOT_ALLOWED),

@@ -15,7 +15,9 @@ public interface DropListener {
         /** It has QoS 0 and the client does not read fast enough. */
         SLOW_READER,
         /** The client may no longer get messages of its topic. */
-        NOT_ALLOWED
+        NOT_ALLOWED,
+        /** The client keeps disconnecting on a control character in its topic. */
+        POISON_TOPIC
     }
 
     void dropped(Delivery delivery, Cause cause);

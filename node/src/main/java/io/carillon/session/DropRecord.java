@@ -26,7 +26,9 @@ public record DropRecord(String topic, QoS qos, Reason reason, long times, long 
         NOT_AUTHORIZED("not-authorized"),
         SUBSCRIPTION_REFUSED("subscription-refused"),
         /** The client may no longer get messages of that topic. */
-        NOT_ALLOWED("not-allowed");
+        NOT_ALLOWED("not-allowed"),
+        /** The client keeps disconnecting on a control character in the topic. */
+        POISON_TOPIC("poison-topic");
 
         private final String label;
 
@@ -46,6 +48,7 @@ public record DropRecord(String topic, QoS qos, Reason reason, long times, long 
                 case TOO_LARGE -> TOO_LARGE;
                 case SLOW_READER -> SLOW_READER;
                 case NOT_ALLOWED -> NOT_ALLOWED;
+                case POISON_TOPIC -> POISON_TOPIC;
             };
         }
     }

@@ -44,13 +44,15 @@ public final class TransientSession {
      * @param receiveMaximum how many QoS 1 and 2 messages the client takes at a time, 1 to 65,535
      * @param keepAliveSeconds bounds the growth of the window; 0 for none
      */
-    public TransientSession(int receiveMaximum, int keepAliveSeconds, QueueLimits limits, DropListener drops) {
+    public TransientSession(
+            int receiveMaximum, int keepAliveSeconds, QueueLimits limits, DropListener drops) {
         this.outbox = new TransientQueue(limits, drops);
         this.window =
                 new SendWindow(
                         new WindowLimit(
                                 Math.min(receiveMaximum, limits.inflightMax()),
-                                Math.min(receiveMaximum, limits.fastInflightMax()), keepAliveSeconds));
+                                Math.min(receiveMaximum, limits.fastInflightMax()),
+                                keepAliveSeconds));
         this.drops = drops;
     }
 

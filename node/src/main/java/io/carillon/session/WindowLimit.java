@@ -30,7 +30,10 @@ final class WindowLimit {
     /** A keep-alive of 0 sets no bound. */
     WindowLimit(int least, int most, int keepAliveSeconds) {
         this.least = least;
-        this.most = keepAliveSeconds == 0 ? most : Math.clamp((long) keepAliveSeconds * SLOWEST_RATE, least, most);
+        this.most =
+                keepAliveSeconds == 0
+                        ? most
+                        : Math.clamp((long) keepAliveSeconds * SLOWEST_RATE, least, most);
         this.messages = least;
     }
 

@@ -1,7 +1,5 @@
 package io.carillon.auth;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,6 +12,8 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests who is held off after five wrong passwords a minute, and who is not. */
 final class FailedAttemptsTest {
@@ -254,7 +254,8 @@ final class FailedAttemptsTest {
         int checked = 0;
         for (int i = 0; i < 500; i++) {
             String password = "guess-" + guesses++;
-            LoginAttempt guess = attempt(HERE, newClientIds ? password : "guesser", "ann", password);
+            LoginAttempt guess =
+                    attempt(HERE, newClientIds ? password : "guesser", "ann", password);
             boolean first = fail(guess);
             if (fail(guess) || first) {
                 checked++;
@@ -273,7 +274,10 @@ final class FailedAttemptsTest {
     }
 
     private static LoginAttempt device(String name, String kind) {
-        return new LoginAttempt(new InetSocketAddress(HERE, 4000), kind.equals("no-id") ? "" : name, "fleet",
+        return new LoginAttempt(
+                new InetSocketAddress(HERE, 4000),
+                kind.equals("no-id") ? "" : name,
+                "fleet",
                 kind.equals("scram") ? null : name.getBytes(UTF_8));
     }
 

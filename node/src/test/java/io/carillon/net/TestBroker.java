@@ -1,5 +1,6 @@
 package io.carillon.net;
 
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.net.connection.Broker;
@@ -71,6 +72,7 @@ final class TestBroker {
                                 this::await,
                                 List.of(retained),
                                 access.access(),
+                                new PoisonTopics(false, clock),
                                 clock),
                         limits.connectionsPerUserMax,
                         letIn::add);

@@ -6,6 +6,7 @@ import io.carillon.auth.Authorizer;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.delivery.Router;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
@@ -27,6 +28,8 @@ import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -106,6 +109,7 @@ final class Serving {
                                         new AnonymousAuthenticator(AnonymousPolicy.TRUE),
                                         List.of(),
                                         Authorizer.ALLOW_ALL),
+                                new PoisonTopics(false, InstantSource.fixed(Instant.EPOCH)),
                                 world.clock));
     }
 

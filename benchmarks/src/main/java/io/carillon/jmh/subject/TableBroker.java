@@ -8,6 +8,7 @@ import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.delivery.LocalShardDelivery;
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.delivery.Router;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
@@ -35,6 +36,7 @@ import io.carillon.topic.TopicTrie;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.local.LocalIoHandler;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -106,6 +108,7 @@ final class TableBroker {
                                         new AnonymousAuthenticator(AnonymousPolicy.TRUE),
                                         List.of(),
                                         Authorizer.ALLOW_ALL),
+                                new PoisonTopics(false, InstantSource.system()),
                                 Sample.CLOCK));
     }
 

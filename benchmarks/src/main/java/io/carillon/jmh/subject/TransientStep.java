@@ -31,7 +31,9 @@ public class TransientStep {
 
     private final TransientSession session =
             new TransientSession(
-                    RECEIVE_MAXIMUM, 0, LIMITS,
+                    RECEIVE_MAXIMUM,
+                    0,
+                    LIMITS,
                     (delivery, cause) -> {
                         throw new IllegalStateException(delivery + " dropped: " + cause);
                     });

@@ -36,6 +36,8 @@ public final class DecisionText {
                             + "; its publisher was told";
             case NOT_AUTHORIZED -> "dropped, as " + clientId + " may not publish there";
             case NOT_ALLOWED -> "dropped, as " + clientId + " may no longer get it";
+            case POISON_TOPIC ->
+                    "skipped, as " + clientId + " kept disconnecting on a control character in it";
             case SUBSCRIPTION_REFUSED -> clientId + " asked for it, and was refused in SUBACK";
         };
     }

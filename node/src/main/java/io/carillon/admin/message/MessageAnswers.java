@@ -13,6 +13,7 @@ import io.carillon.api.v1.PublishBatchResponse;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.api.v1.PublishResponse;
 import io.carillon.delivery.MessageRouter;
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.shard.Shards;
 import io.carillon.topic.TopicTrie;
 import java.time.InstantSource;
@@ -38,13 +39,15 @@ public final class MessageAnswers {
             TopicTrie trie,
             Shards shards,
             MessageRouter router,
+            PoisonTopics poisonTopics,
             int messageBytesMax,
             InstantSource clock) {
         LedShards led = new LedShards(shards.admin());
         this.subscriptions = new SubscriptionSearch(node, trie.directory(), led);
         this.pages = new RetainedPages(shards, led);
         this.slices = new RetainedSlices(shards);
-        this.publishing = new Publishing(trie, router, shards, messageBytesMax, clock);
+        this.publishing =
+                new Publishing(trie, router, poisonTopics, shards, messageBytesMax, clock);
     }
 
     public Subscriptions find(FindSubscriptions question) throws Refused {

@@ -8,6 +8,7 @@ import io.carillon.api.v1.PublishRequest;
 import io.carillon.api.v1.PublishResponse;
 import io.carillon.api.v1.UserProperty;
 import io.carillon.delivery.MessageRouter;
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Publishing {
     private final TopicTrie trie;
     private final MessageRouter router;
+    private final PoisonTopics poisonTopics;
     private final Shards shards;
     private final int bytesMax;
     private final InstantSource clock;
@@ -36,11 +38,13 @@ final class Publishing {
     Publishing(
             TopicTrie trie,
             MessageRouter router,
+            PoisonTopics poisonTopics,
             Shards shards,
             int bytesMax,
             InstantSource clock) {
         this.trie = trie;
         this.router = router;
+        this.poisonTopics = poisonTopics;
         this.shards = shards;
         this.bytesMax = bytesMax;
         this.clock = clock;
@@ -76,6 +80,10 @@ final class Publishing {
             throw new Refused(
                     Code.INVALID_ARGUMENT,
                     "topics below $SYS are the broker's own; choose another");
+        }
+        boolean deletesRetained = request.getRetain() && request.getPayload().isEmpty();
+        if (!deletesRetained && !poisonTopics.admit(topic, null)) {
+            throw new Refused(Code.INVALID_ARGUMENT, PoisonTopics.REJECTION);
         }
         if (request.getExpiry().getSeconds() < 0 || request.getExpiry().getNanos() < 0) {
             throw new Refused(Code.INVALID_ARGUMENT, "expiry is negative; leave it out for never");

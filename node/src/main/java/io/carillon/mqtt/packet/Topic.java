@@ -17,10 +17,12 @@ public final class Topic {
 
     private final String name;
     private final byte[] utf8;
+    private final boolean controlCharacter;
 
-    private Topic(String name, byte[] utf8) {
+    private Topic(String name, byte[] utf8, boolean controlCharacter) {
         this.name = name;
         this.utf8 = utf8;
+        this.controlCharacter = controlCharacter;
     }
 
     /**
@@ -44,12 +46,29 @@ public final class Topic {
         if (utf8.length > 65_535) {
             throw new InvalidTopic("a topic name has at most 65,535 bytes, not " + utf8.length);
         }
+        boolean printableAscii = true;
         for (byte b : utf8) {
+            printableAscii &= b >= ' ' && b <= '~';
             if (b == '+' || b == '#' || b == 0) {
                 throw new InvalidTopic("a topic name holds no '+', '#' or U+0000: " + name);
             }
         }
-        return new Topic(name, utf8);
+        return new Topic(
+                name, utf8, !printableAscii && name.codePoints().anyMatch(Topic::isDisallowed));
+    }
+
+    private static boolean isDisallowed(int codePoint) {
+        return Character.isISOControl(codePoint)
+                || codePoint >= 0xFDD0 && codePoint <= 0xFDEF
+                || (codePoint & 0xFFFE) == 0xFFFE;
+    }
+
+    /**
+     * True if the name has a control character or a Unicode noncharacter, for which a receiver may
+     * close its connection. Source: MQTT 5.0, 1.5.4.
+     */
+    public boolean hasControlCharacter() {
+        return controlCharacter;
     }
 
     public String name() {

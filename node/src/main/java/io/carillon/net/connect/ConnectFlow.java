@@ -8,6 +8,7 @@ import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.EnhancedAuthenticator.Exchange;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connack;
@@ -209,6 +210,11 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                     agreed.clientId(),
                     will.message().topic());
             will = null;
+        }
+        if (will != null
+                && !broker.poisonTopics().admit(will.message().topic(), agreed.clientId())) {
+            connection.close(ReasonCode.TOPIC_NAME_INVALID, "will: " + PoisonTopics.REJECTION);
+            return;
         }
         String user = identity.userName();
         UserQuota users = open.users();

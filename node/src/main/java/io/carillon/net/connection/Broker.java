@@ -2,6 +2,7 @@ package io.carillon.net.connection;
 
 import io.carillon.auth.Access;
 import io.carillon.delivery.MessageRouter;
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.net.loop.EventLoopDeliveries;
@@ -26,6 +27,7 @@ public record Broker(
         RouteBarrier routes,
         List<RetainedSource> retained,
         Access access,
+        PoisonTopics poisonTopics,
         TimeOfDay clock) {
     public Broker {
         retained = List.copyOf(retained);

@@ -232,7 +232,10 @@ public final class Listeners implements AutoCloseable {
         }
         handlers.add(datagramHandlers.create(config, setup));
         // A longer datagram is cut, and its packet malformed.
-        int bytes = config.tls().isPresent() ? DtlsContexts.RECEIVE_BYTES : DtlsContexts.packetBytes(limits.datagramBytesMax());
+        int bytes =
+                config.tls().isPresent()
+                        ? DtlsContexts.RECEIVE_BYTES
+                        : DtlsContexts.packetBytes(limits.datagramBytesMax());
         var buffers = new FixedRecvByteBufAllocator(bytes);
         buffers.maxMessagesPerRead(DATAGRAMS_PER_READ);
         return new Bootstrap()

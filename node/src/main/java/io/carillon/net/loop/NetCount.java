@@ -35,6 +35,7 @@ public enum NetCount {
     DROPPED_SLOW_READER,
     /** Of topics that the client may no longer get. */
     DROPPED_NOT_ALLOWED,
+    DROPPED_POISON_TOPIC,
     SLOW_READERS_DISCONNECTED,
     /** Times that reading from a publisher stopped because its targets could not follow. */
     PUBLISHERS_PAUSED,

@@ -1,5 +1,6 @@
 package io.carillon.net.publish;
 
+import io.carillon.delivery.PoisonTopics;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
@@ -88,6 +89,10 @@ public final class PublishFlow implements AckQueue.Sink {
             refuse(packet);
             return;
         }
+        if (!broker.poisonTopics().admit(packet.message().topic(), client.id())) {
+            rejectTopic(packet);
+            return;
+        }
         // [MQTT-3.3.4-1] [MQTT3-3.3.4-1]
         switch (packet.qos()) {
             case AT_MOST_ONCE -> broker.router().publish(publication(packet), match(route), null);
@@ -163,6 +168,17 @@ public final class PublishFlow implements AckQueue.Sink {
 
     private Match match(PublishRoute route) {
         return route.match(broker.topics());
+    }
+
+    /** MQTT 3 has no negative acknowledgement, so its connection is closed, as Mosquitto does. */
+    private void rejectTopic(Publish packet) {
+        if (!client.isV5()) {
+            throw new ProtocolViolation(ReasonCode.TOPIC_NAME_INVALID, PoisonTopics.REJECTION);
+        }
+        if (packet.qos().acknowledged()) {
+            quota.take();
+            acks.answer(packet.packetId(), packet.qos(), ReasonCode.TOPIC_NAME_INVALID);
+        }
     }
 
     private void refuse(Publish packet) {

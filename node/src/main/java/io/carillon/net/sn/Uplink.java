@@ -1,6 +1,5 @@
 package io.carillon.net.sn;
 
-import io.carillon.net.connection.PacketSizeLimit;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
@@ -12,6 +11,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.net.connection.PacketSizeLimit;
 import io.carillon.net.listen.channel.ContinuedChannel;
 import io.netty.buffer.ByteBuf;
 import java.util.function.Consumer;

@@ -35,6 +35,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     private final Client client;
     private final ReceiveQuota quota;
     private final ReceivePermission permission;
+    private final PoisonWatch poison;
     private final long unansweredBytesMax;
 
     /** What another leader of the session would have to know; null where there is no other. */
@@ -60,6 +61,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         this.client = client;
         this.quota = quota;
         this.permission = new ReceivePermission(broker.access(), client.identity());
+        this.poison = new PoisonWatch(connection, broker, client);
         QueueLimits limits = broker.limits().queue();
         this.unansweredBytesMax = limits.bytesMax();
         this.replay =
@@ -130,17 +132,22 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     }
 
     private void publish(Publish packet) {
-        boolean allowed = permission.includes(packet.message().topic());
-        if (allowed && connection.write(packet)) {
+        if (!permission.includes(packet.message().topic())) {
+            drop(packet, NetCount.DROPPED_NOT_ALLOWED, DropRecord.Reason.NOT_ALLOWED);
+        } else if (poison.skips(packet)) {
+            drop(packet, NetCount.DROPPED_POISON_TOPIC, DropRecord.Reason.POISON_TOPIC);
+        } else if (connection.write(packet)) {
+            poison.sent(packet);
             connection.publishSent();
-            return;
+        } else {
+            drop(packet, NetCount.DROPPED_TOO_LARGE, DropRecord.Reason.TOO_LARGE);
         }
-        // Dropped, and done for the session as if it had been sent [MQTT-3.1.2-25].
-        connection.count(allowed ? NetCount.DROPPED_TOO_LARGE : NetCount.DROPPED_NOT_ALLOWED);
-        connection.decided(
-                packet.message().topic().name(),
-                packet.qos(),
-                allowed ? DropRecord.Reason.TOO_LARGE : DropRecord.Reason.NOT_ALLOWED);
+    }
+
+    /** Done for the session as if it had been sent [MQTT-3.1.2-25]. */
+    private void drop(Publish packet, NetCount count, DropRecord.Reason reason) {
+        connection.count(count);
+        connection.decided(packet.message().topic().name(), packet.qos(), reason);
         switch (packet.qos()) {
             case AT_MOST_ONCE -> {}
             case AT_LEAST_ONCE ->
@@ -172,6 +179,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
 
     @Override
     public void answer(Packet packet) {
+        poison.answered(packet);
         fromClient(packet);
     }
 
@@ -218,6 +226,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
 
     @Override
     public void ended(boolean dropWill, long sessionExpirySeconds) {
+        poison.closed(dropWill);
         flushBatch();
         send(new SessionCommand.Detach(dropWill, sessionExpirySeconds));
     }

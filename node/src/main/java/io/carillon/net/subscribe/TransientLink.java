@@ -51,7 +51,8 @@ public final class TransientLink implements SessionLink {
                         connection,
                         broker,
                         client,
-                        negotiated.connect().properties().receiveMaximum(), negotiated.keepAliveSeconds());
+                        negotiated.connect().properties().receiveMaximum(),
+                        negotiated.keepAliveSeconds());
         this.session = subscriber.session();
     }
 
@@ -76,6 +77,7 @@ public final class TransientLink implements SessionLink {
 
     @Override
     public void answer(Packet packet) {
+        subscriber.poison().answered(packet);
         switch (packet) {
             case Puback puback -> session.puback(puback);
             case Pubrec pubrec -> {
@@ -137,6 +139,7 @@ public final class TransientLink implements SessionLink {
 
     @Override
     public void ended(boolean dropWill, long sessionExpirySeconds) {
+        subscriber.poison().closed(dropWill);
         subscriber.ended();
         broker.sessions()
                 .execute(

@@ -43,6 +43,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     private @Nullable ReceivePermission permission;
     private final TransientSession session;
+    private final PoisonWatch poison;
     private @Nullable RetainedFeed retained;
     private volatile boolean online = true;
 
@@ -52,14 +53,25 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private int accountedInFlight;
 
     TransientSubscriber(
-            ClientConnection connection, Broker broker, Client client, int receiveMaximum, int keepAliveSeconds) {
+            ClientConnection connection,
+            Broker broker,
+            Client client,
+            int receiveMaximum,
+            int keepAliveSeconds) {
         this.connection = connection;
         this.broker = broker;
         this.clientId = client.id();
         this.identity = client.identity();
         this.rules = broker.access().generation();
         this.filtered = broker.access().filtersDeliveries(identity);
-        this.session = new TransientSession(receiveMaximum, keepAliveSeconds, broker.limits().queue(), this);
+        this.poison = new PoisonWatch(connection, broker, client);
+        this.session =
+                new TransientSession(
+                        receiveMaximum, keepAliveSeconds, broker.limits().queue(), this);
+    }
+
+    PoisonWatch poison() {
+        return poison;
     }
 
     TransientSession session() {
@@ -191,8 +203,19 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         if (message.expiresAtMillis() != Message.NEVER && message.expired(nowMillis())) {
             return DropListener.Cause.EXPIRED;
         }
-        Publish packet = new Publish(message, qos, retain, false, 0, identifiers, 0);
-        return connection.write(packet) ? null : DropListener.Cause.TOO_LARGE;
+        return transmit(new Publish(message, qos, retain, false, 0, identifiers, 0));
+    }
+
+    /** Writes a packet, or returns why it is dropped. */
+    private DropListener.@Nullable Cause transmit(Publish packet) {
+        if (poison.skips(packet)) {
+            return DropListener.Cause.POISON_TOPIC;
+        }
+        if (!connection.write(packet)) {
+            return DropListener.Cause.TOO_LARGE;
+        }
+        poison.sent(packet);
+        return null;
     }
 
     /** Sends QoS 1 and 2 messages as far as the client and the channel take them. */
@@ -208,12 +231,14 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     }
 
     private void write(Publish packet) {
-        if (!mayGet(packet.message().topic())) {
-            session.unsendable(packet.packetId(), DropListener.Cause.NOT_ALLOWED);
-        } else if (connection.write(packet)) {
+        DropListener.Cause drop =
+                mayGet(packet.message().topic())
+                        ? transmit(packet)
+                        : DropListener.Cause.NOT_ALLOWED;
+        if (drop == null) {
             connection.publishSent();
         } else {
-            session.unsendable(packet.packetId(), DropListener.Cause.TOO_LARGE);
+            session.unsendable(packet.packetId(), drop);
         }
     }
 
@@ -297,6 +322,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                     case TOO_LARGE -> NetCount.DROPPED_TOO_LARGE;
                     case SLOW_READER -> NetCount.DROPPED_SLOW_READER;
                     case NOT_ALLOWED -> NetCount.DROPPED_NOT_ALLOWED;
+                    case POISON_TOPIC -> NetCount.DROPPED_POISON_TOPIC;
                 });
     }
 

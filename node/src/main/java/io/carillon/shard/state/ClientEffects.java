@@ -58,7 +58,7 @@ public final class ClientEffects implements Effects {
         switch (cause) {
             case EXPIRED -> metrics.droppedExpired.increment();
             case QUEUE_FULL -> metrics.queueFull.increment();
-            case TOO_LARGE, SLOW_READER, NOT_ALLOWED -> {} // connections see to these
+            case TOO_LARGE, SLOW_READER, NOT_ALLOWED, POISON_TOPIC -> {} // connections see to these
         }
     }
 

@@ -46,13 +46,20 @@ final class DtlsOpenSslTest {
     @Test
     void eachHelloIsDelayedUntilItsRetransmission() throws Exception {
         List<byte[]> held = new ArrayList<>();
-        assertEchoes(1_200, (toServer, datagram) -> {
-            if (!toServer || datagram[0] != HANDSHAKE || datagram[4] != 0 || datagram[13] != 1) {
-                return List.of(datagram);
-            }
-            held.add(datagram);
-            return held.size() % 2 == 0 ? List.copyOf(held) : List.of();
-        }, "-mtu", "1500");
+        assertEchoes(
+                1_200,
+                (toServer, datagram) -> {
+                    if (!toServer
+                            || datagram[0] != HANDSHAKE
+                            || datagram[4] != 0
+                            || datagram[13] != 1) {
+                        return List.of(datagram);
+                    }
+                    held.add(datagram);
+                    return held.size() % 2 == 0 ? List.copyOf(held) : List.of();
+                },
+                "-mtu",
+                "1500");
     }
 
     @Test
@@ -66,7 +73,11 @@ final class DtlsOpenSslTest {
         try (ListenersUnderTest open = open()) {
             for (int lost = 0; lost < 22; lost++) {
                 AtomicInteger ahead = new AtomicInteger(lost);
-                Link link = (_, datagram) -> datagram[0] <= HANDSHAKE && ahead.getAndDecrement() == 0 ? List.of() : List.of(datagram);
+                Link link =
+                        (_, datagram) ->
+                                datagram[0] <= HANDSHAKE && ahead.getAndDecrement() == 0
+                                        ? List.of()
+                                        : List.of(datagram);
                 clients.add(client(open, link, "-mtu", "600"));
                 clients.getLast().send(new byte[] {(byte) lost});
             }
@@ -82,13 +93,27 @@ final class DtlsOpenSslTest {
     @Test
     void theLastFlightIsLostTwice() throws Exception {
         AtomicInteger sent = new AtomicInteger();
-        assertEchoes(1_200, (toServer, datagram) -> !toServer && HexFormat.of().formatHex(datagram).contains(CHANGE_CIPHER_SPEC) && sent.incrementAndGet() <= 2 ? List.of() : List.of(datagram));
+        assertEchoes(
+                1_200,
+                (toServer, datagram) ->
+                        !toServer
+                                        && HexFormat.of()
+                                                .formatHex(datagram)
+                                                .contains(CHANGE_CIPHER_SPEC)
+                                        && sent.incrementAndGet() <= 2
+                                ? List.of()
+                                : List.of(datagram));
         assertTrue(sent.get() > 2);
     }
 
     @Test
     void retransmissionsShrinkHandshakeFragmentsButNotMessages() throws Exception {
-        assertEchoes(1_200, (toServer, datagram) -> !toServer && datagram[0] == HANDSHAKE && datagram.length > 576 ? List.of() : List.of(datagram));
+        assertEchoes(
+                1_200,
+                (toServer, datagram) ->
+                        !toServer && datagram[0] == HANDSHAKE && datagram.length > 576
+                                ? List.of()
+                                : List.of(datagram));
     }
 
     @Test
@@ -104,9 +129,27 @@ final class DtlsOpenSslTest {
 
     @Test
     void aMessageLargerThanTheNegotiatedSizeDoesNotBlockTheNext() throws Exception {
-        List<String> settings = List.of(pki.listener("a", "mqttsns", "node.dataDir=" + folder.resolve("data"), "http.enabled=false", "admin.enabled=false", "auth.allowAnonymous=true"));
-        try (Broker broker = Broker.start(new ConfigReader(Map.of(), "test").read(Optional.empty(), settings));
-                OpenSslClient small = new OpenSslClient(broker.address("a"), PERFECT, "-CAfile", file("ca.pem"), "-maxfraglen", "512");
+        List<String> settings =
+                List.of(
+                        pki.listener(
+                                "a",
+                                "mqttsns",
+                                "node.dataDir=" + folder.resolve("data"),
+                                "http.enabled=false",
+                                "admin.enabled=false",
+                                "auth.allowAnonymous=true"));
+        try (Broker broker =
+                        Broker.start(
+                                new ConfigReader(Map.of(), "test")
+                                        .read(Optional.empty(), settings));
+                OpenSslClient small =
+                        new OpenSslClient(
+                                broker.address("a"),
+                                PERFECT,
+                                "-CAfile",
+                                file("ca.pem"),
+                                "-maxfraglen",
+                                "512");
                 DtlsClient publisher = new DtlsClient(pki.dtlsContext(null), broker.address("a"))) {
             small.send(hex("07 04 04 01 00 3c 73")); // CONNECT
             assertArrayEquals(hex("03 05 00"), small.receive(3));
@@ -136,12 +179,25 @@ final class DtlsOpenSslTest {
     }
 
     private ListenersUnderTest open() throws Exception {
-        return ListenersUnderTest.open(pki.listener("a", "mqttsns", "listeners.a.tls.clientAuth=required", "listeners.a.tls.clientCa=" + file("ca.pem")));
+        return ListenersUnderTest.open(
+                pki.listener(
+                        "a",
+                        "mqttsns",
+                        "listeners.a.tls.clientAuth=required",
+                        "listeners.a.tls.clientCa=" + file("ca.pem")));
     }
 
-    private OpenSslClient client(ListenersUnderTest open, Link link, String... options) throws Exception {
+    private OpenSslClient client(ListenersUnderTest open, Link link, String... options)
+            throws Exception {
         List<String> all = new ArrayList<>(List.of(options));
-        all.addAll(List.of("-CAfile", file("ca.pem"), "-cert", file("server.pem"), "-key", file("server.key")));
+        all.addAll(
+                List.of(
+                        "-CAfile",
+                        file("ca.pem"),
+                        "-cert",
+                        file("server.pem"),
+                        "-key",
+                        file("server.key")));
         return new OpenSslClient(open.address("a"), link, all.toArray(String[]::new));
     }
 

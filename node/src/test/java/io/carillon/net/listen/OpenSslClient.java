@@ -22,11 +22,22 @@ final class OpenSslClient implements AutoCloseable {
     private final Process process;
 
     OpenSslClient(SocketAddress server, Link link, String... options) throws IOException {
-        List<String> command = new ArrayList<>(List.of("openssl", "s_client", "-quiet", "-verify_quiet", "-dtls1_2", "-servername", "localhost", "-connect", "127.0.0.1:" + relay.getLocalPort()));
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "openssl",
+                                "s_client",
+                                "-quiet",
+                                "-verify_quiet",
+                                "-dtls1_2",
+                                "-servername",
+                                "localhost",
+                                "-connect",
+                                "127.0.0.1:" + relay.getLocalPort()));
         // A blocking s_client stops reading its input after a stale record.
         command.addAll(List.of("-nbio", "-timeout"));
         command.addAll(List.of(options));
-        process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        process = new ProcessBuilder(command).start();
         Thread.ofPlatform().daemon().start(() -> relay(server, link));
     }
 
@@ -41,7 +52,8 @@ final class OpenSslClient implements AutoCloseable {
                 if (toServer) {
                     client = packet.getSocketAddress();
                 }
-                for (byte[] each : link.forward(toServer, Arrays.copyOf(buffer, packet.getLength()))) {
+                for (byte[] each :
+                        link.forward(toServer, Arrays.copyOf(buffer, packet.getLength()))) {
                     relay.send(new DatagramPacket(each, each.length, toServer ? server : client));
                 }
             }
@@ -55,8 +67,14 @@ final class OpenSslClient implements AutoCloseable {
         process.getOutputStream().flush();
     }
 
-    byte[] receive(int bytes) {
-        return Assertions.assertTimeoutPreemptively(Duration.ofSeconds(60), () -> process.getInputStream().readNBytes(bytes));
+    byte[] receive(int bytes) throws IOException {
+        byte[] received =
+                Assertions.assertTimeoutPreemptively(
+                        Duration.ofSeconds(60), () -> process.getInputStream().readNBytes(bytes));
+        if (received.length < bytes) {
+            throw new IOException("openssl exited: " + process.errorReader().readAllAsString());
+        }
+        return received;
     }
 
     @Override

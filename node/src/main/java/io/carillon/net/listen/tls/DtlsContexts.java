@@ -46,8 +46,7 @@ public final class DtlsContexts {
     private final int secret = ThreadLocalRandom.current().nextInt();
     private final @Nullable SSLContext[] contexts = new @Nullable SSLContext[CONTEXTS];
 
-    DtlsContexts(TlsMaterial material, ClientAuth clientAuth)
-            throws TlsException {
+    DtlsContexts(TlsMaterial material, ClientAuth clientAuth) throws TlsException {
         this.material = material;
         this.clientAuth = clientAuth;
         try {

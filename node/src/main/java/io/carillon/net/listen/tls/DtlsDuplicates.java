@@ -29,7 +29,8 @@ final class DtlsDuplicates {
     List<DtlsRecord> newParts(DtlsRecord record) {
         List<DtlsRecord> parts = new ArrayList<>(1);
         for (DtlsFragment fragment : DtlsFragment.of(record)) {
-            if (fragment.sequence() >= MESSAGES_MAX || fragment.messageLength() > MESSAGE_BYTES_MAX) {
+            if (fragment.sequence() >= MESSAGES_MAX
+                    || fragment.messageLength() > MESSAGE_BYTES_MAX) {
                 continue;
             }
             BitSet seen = received.computeIfAbsent(fragment.sequence(), _ -> new BitSet());

@@ -23,7 +23,13 @@ record DtlsFragment(int type, int messageLength, int sequence, int offset, ByteB
             if (length > in.remaining() || offset + length > messageLength) {
                 break;
             }
-            fragments.add(new DtlsFragment(type, messageLength, sequence, offset, in.slice(in.position(), length)));
+            fragments.add(
+                    new DtlsFragment(
+                            type,
+                            messageLength,
+                            sequence,
+                            offset,
+                            in.slice(in.position(), length)));
             in.position(in.position() + length);
         }
         return fragments;

@@ -1,8 +1,8 @@
 package io.carillon.net.listen.tls;
 
-import io.carillon.net.connection.PacketSizeLimit;
 import io.carillon.config.listener.ClientAuth;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.net.connection.PacketSizeLimit;
 import io.carillon.net.listen.channel.ListenCounts;
 import io.carillon.net.listen.limit.AddressRate;
 import io.netty.buffer.ByteBuf;
@@ -105,7 +105,9 @@ public final class DtlsGate extends ChannelDuplexHandler {
                     session.retransmit();
                 }
                 boolean wasConfirmed = session.isConfirmed();
-                session.receive(datagram.content().nioBuffer(), plain -> deliver(context, datagram.replace(plain)));
+                session.receive(
+                        datagram.content().nioBuffer(),
+                        plain -> deliver(context, datagram.replace(plain)));
                 if (!wasConfirmed && session.isConfirmed()) {
                     session.unusedSince(now(context));
                 }
@@ -125,11 +127,16 @@ public final class DtlsGate extends ChannelDuplexHandler {
     /** An oversized packet is cut, as on a plain socket, and so counts as malformed. */
     private void deliver(ChannelHandlerContext context, DatagramPacket packet) {
         ByteBuf plain = packet.content();
-        plain.writerIndex(Math.min(plain.writerIndex(), DtlsContexts.packetBytes(datagramBytesMax)));
+        plain.writerIndex(
+                Math.min(plain.writerIndex(), DtlsContexts.packetBytes(datagramBytesMax)));
         context.fireChannelRead(packet);
     }
 
-    private void greet(ChannelHandlerContext context, InetSocketAddress client, DtlsHello hello, ByteBuffer datagram)
+    private void greet(
+            ChannelHandlerContext context,
+            InetSocketAddress client,
+            DtlsHello hello,
+            ByteBuffer datagram)
             throws SSLException, GeneralSecurityException, TlsException {
         if (hello.hasCookie() && rate != null && rate.isUsedUp(client.getAddress())) {
             counts.overRate().increment(); // before keys cost anything
@@ -216,7 +223,8 @@ public final class DtlsGate extends ChannelDuplexHandler {
         for (Map.Entry<InetSocketAddress, DtlsSession> each : List.copyOf(unused.entrySet())) {
             DtlsSession session = each.getValue();
             boolean patient = !session.isConfirmed() && unused.size() < UNUSED_MAX / 2;
-            if (now(context) - session.unusedSince() > (patient ? HANDSHAKE_NANOS_MAX : UNUSED_NANOS_MAX)) {
+            if (now(context) - session.unusedSince()
+                    > (patient ? HANDSHAKE_NANOS_MAX : UNUSED_NANOS_MAX)) {
                 end(context, each.getKey(), session, "no client uses it");
                 continue;
             }

@@ -1,8 +1,8 @@
 package io.carillon.net.listen.tls;
 
-import java.util.Arrays;
-import io.netty.buffer.Unpooled;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +71,8 @@ record DtlsHello(byte[] bytes, int cookieAt) {
         int length = 1 + cookieLength();
         return request.readableBytes() == RANDOM_AT + length
                 && request.getByte(MESSAGE_AT) == DtlsFragment.HELLO_VERIFY_REQUEST
-                && request.slice(RANDOM_AT, length).equals(Unpooled.wrappedBuffer(bytes, cookieAt, length));
+                && request.slice(RANDOM_AT, length)
+                        .equals(Unpooled.wrappedBuffer(bytes, cookieAt, length));
     }
 
     /** The client's first hello, which was answered with the cookie: the same without it. */

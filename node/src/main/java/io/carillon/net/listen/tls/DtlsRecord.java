@@ -29,7 +29,8 @@ record DtlsRecord(ByteBuffer bytes) {
         int type = datagram.get(at);
         int version = datagram.getChar(at + VERSION_AT);
         int size = HEADER_BYTES + datagram.getChar(at + LENGTH_AT);
-        if (type < CHANGE_CIPHER_SPEC || type > APPLICATION_DATA
+        if (type < CHANGE_CIPHER_SPEC
+                || type > APPLICATION_DATA
                 || version != DTLS_1_0 && version != DTLS_1_2
                 || size > datagram.remaining()) {
             return null;

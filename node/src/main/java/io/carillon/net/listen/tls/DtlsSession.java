@@ -30,7 +30,10 @@ final class DtlsSession {
     private final DtlsOutput output = new DtlsOutput();
     private final DtlsDuplicates duplicates = new DtlsDuplicates();
 
-    /** The engine repeats its last flight once, immediately, and never again. That copy is held back here until the client shows that it needs it. */
+    /**
+     * The engine repeats its last flight once, immediately, and never again. That copy is held back
+     * here until the client shows that it needs it.
+     */
     private final List<DtlsRecord> lastFlight = new ArrayList<>(0);
 
     /** Application data has arrived, so the client has finished the handshake too. */
@@ -69,8 +72,7 @@ final class DtlsSession {
     }
 
     boolean isEstablished() {
-        return engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING
-                && hasKeys();
+        return engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING && hasKeys();
     }
 
     private boolean hasKeys() {
@@ -84,12 +86,15 @@ final class DtlsSession {
 
     /** Processes a datagram and passes on its application data. */
     void receive(ByteBuffer datagram, Consumer<ByteBuf> plain) throws SSLException {
-        for (DtlsRecord record = DtlsRecord.next(datagram); record != null; record = DtlsRecord.next(datagram)) {
+        for (DtlsRecord record = DtlsRecord.next(datagram);
+                record != null;
+                record = DtlsRecord.next(datagram)) {
             if (confirmed) {
                 if (record.isEncrypted()) {
                     unwrap(record, plain);
                 }
-            } else if (isEstablished() && (record.type() == DtlsRecord.HANDSHAKE || !record.isEncrypted())) {
+            } else if (isEstablished()
+                    && (record.type() == DtlsRecord.HANDSHAKE || !record.isEncrypted())) {
                 retransmit();
             } else if (record.isPlainHandshake()) {
                 for (DtlsRecord part : duplicates.newParts(record)) {
@@ -104,7 +109,9 @@ final class DtlsSession {
     private void unwrap(DtlsRecord record, Consumer<ByteBuf> plain) throws SSLException {
         scratch.clear();
         engine.unwrap(record.bytes().duplicate(), scratch);
-        if (scratch.flip().hasRemaining() && record.isEncrypted() && duplicates.accept(record.number())) {
+        if (scratch.flip().hasRemaining()
+                && record.isEncrypted()
+                && duplicates.accept(record.number())) {
             confirmed = true;
             lastFlight.clear();
             plain.accept(Unpooled.copiedBuffer(scratch));
@@ -187,7 +194,10 @@ final class DtlsSession {
         SSLEngineResult result = engine.wrap(plain, scratch);
         if (scratch.flip().hasRemaining()) {
             DtlsRecord record = new DtlsRecord(scratch);
-            if (finished && !confirmed && record.type() != DtlsRecord.APPLICATION_DATA && record.type() != DtlsRecord.ALERT) {
+            if (finished
+                    && !confirmed
+                    && record.type() != DtlsRecord.APPLICATION_DATA
+                    && record.type() != DtlsRecord.ALERT) {
                 lastFlight.add(record.with(record.number(), record.body()));
             } else {
                 output.add(record);
