@@ -42,6 +42,10 @@ public final class PublishReceipt implements Receipt {
         return whole.isCurrent();
     }
 
+@Override
+public boolean failsFast() { return whole.failsFast(); }
+
+    
     private synchronized void fail(ReasonCode error) {
         if (!outcome.isError() || severity(error) >= severity(outcome)) {
             outcome = error;

@@ -21,7 +21,6 @@ import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Lan;
 import io.carillon.testing.cluster.RunningCluster;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
@@ -76,10 +75,10 @@ final class PartitionIT {
     @Test
     void aPulledCableIsPluggedInAgain() {
         lan().unplug(host(0));
-        TestClient subscriber = letIn(THREE.node(1));
+        TestClient subscriber = clients.connect(THREE.node(1));
         subscriber.subscribe(topic, 1);
         Message message = Message.of(topic, "two are enough", 1);
-        letIn(THREE.node(2)).publish(message);
+        clients.connect(THREE.node(2)).publish(message);
         assertEquals(message, subscriber.receive());
         lan().plug(host(0));
         allIsOne();
@@ -93,9 +92,9 @@ final class PartitionIT {
         behind.subscribe(topic, 1);
         lan().isolate(host(0), List.of(host(1), host(2)));
         THREE.node(0).awaitUnready();
-        TestClient moved = letIn(THREE.node(1), options);
+        TestClient moved = clients.connect(THREE.node(1), options);
         Message message = Message.of(topic, "where the majority is", 1);
-        letIn(THREE.node(2)).publish(message);
+        clients.connect(THREE.node(2)).publish(message);
         assertEquals(message, moved.receive());
         lan().heal();
         behind.awaitEnd();
@@ -119,10 +118,10 @@ final class PartitionIT {
     void oneWayIsNoWay() {
         lan().cutOneWay(host(0), host(1));
         lan().cutOneWay(host(0), host(2));
-        TestClient subscriber = letIn(THREE.node(1));
+        TestClient subscriber = clients.connect(THREE.node(1));
         subscriber.subscribe(topic, 1);
         Message message = Message.of(topic, "two are enough", 1);
-        letIn(THREE.node(2)).publish(message);
+        clients.connect(THREE.node(2)).publish(message);
         assertEquals(message, subscriber.receive());
         lan().heal();
         allIsOne();
@@ -183,18 +182,6 @@ final class PartitionIT {
             publisher.publish(message);
             each.forEach(client -> assertEquals(message, client.receive()));
         }
-    }
-
-    private TestClient letIn(ClusterNode node) {
-        return letIn(node, ClientOptions.transientSession(Names.clientId()));
-    }
-
-    /** Tries again as a device does: a node that stalls during a cut refuses until it is ready. */
-    private TestClient letIn(ClusterNode node, ClientOptions options) {
-        return await(node.name() + " lets a client in")
-                .atMost(ClusterNode.DEADLINE)
-                .ignoreException(RefusedException.class)
-                .until(() -> clients.connect(node, options), Objects::nonNull);
     }
 
     private static void refusesClients(ClusterNode node) {

@@ -1,5 +1,7 @@
 package io.carillon.simulation;
 
+import java.util.Comparator;
+import java.util.Collections;
 import io.carillon.cluster.membership.MemberCard;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,30 +115,24 @@ final class Membership {
         List<SimNode> left = new ArrayList<>(nodes.stream().filter(SimNode::isUp).toList());
         List<List<SimNode>> groups = new ArrayList<>();
         while (!left.isEmpty()) {
-            List<SimNode> best = null;
-            for (int subset = 1; subset < 1 << left.size(); subset++) {
-                List<SimNode> group = subset(left, subset);
-                if (group != null && (best == null || group.size() > best.size())) {
-                    best = group;
-                }
-            }
-            groups.add(best);
+            List<SimNode> best = connected(left);
+groups.add(best);
             left.removeAll(best);
         }
         return groups;
     }
 
-    private @Nullable List<SimNode> subset(List<SimNode> of, int subset) {
-        List<SimNode> group = new ArrayList<>();
-        for (int i = 0; i < of.size(); i++) {
-            if ((subset & 1 << i) != 0) {
-                SimNode candidate = of.get(i);
-                if (group.stream().anyMatch(each -> !net.connects(each.number, candidate.number))) {
-                    return null;
-                }
-                group.add(candidate);
-            }
-        }
-        return group;
-    }
+    /** Drops the node with the most cut links, the last among equals, until no link is cut. */
+private List<SimNode> connected(List<SimNode> candidates) {
+List<SimNode> group = new ArrayList<>(candidates);
+while (true) {
+SimNode worst = Collections.max(group.reversed(), Comparator.comparingLong(node -> cuts(node, group)));
+if (cuts(worst, group) == 0) { return group; }
+group.remove(worst);
+}
+}
+
+private long cuts(SimNode node, List<SimNode> group) {
+return group.stream().filter(other -> !net.connects(node.number, other.number)).count();
+}
 }

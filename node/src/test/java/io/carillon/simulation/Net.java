@@ -1,5 +1,7 @@
 package io.carillon.simulation;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.carillon.cluster.link.frame.Frame;
 import io.carillon.cluster.link.frame.PeerConnection;
 import java.io.ByteArrayOutputStream;
@@ -30,7 +32,8 @@ final class Net {
     private final boolean[][] cut;
     private final long[][] cutMillis;
     private final List<Pipe> pipes = new ArrayList<>();
-    private boolean slow;
+    private final Map<SimNode, Long> latencyMillis = new HashMap<>();
+private boolean slow;
 
     Net(World world, List<SimNode> nodes, int count) {
         this.world = world;
@@ -85,7 +88,11 @@ final class Net {
         slow = isSlow;
     }
 
-    void heal() {
+    /** Delays all that the node sends. */
+void delay(SimNode node, long millis) { latencyMillis.put(node, millis); }
+
+void heal() {
+latencyMillis.clear();
         pipes.forEach(Pipe::heals);
         for (boolean[] row : cut) {
             Arrays.fill(row, false);
@@ -101,7 +108,7 @@ final class Net {
                 }
             }
         }
-        return !slow;
+        return !slow && latencyMillis.isEmpty();
     }
 
     boolean connects(int one, int other) {
@@ -264,7 +271,8 @@ final class Net {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            other.lastMillis = Math.max(other.lastMillis, world.now() + delayMillis());
+            long delay = delayMillis() + latencyMillis.getOrDefault(owner, 0L);
+other.lastMillis = Math.max(other.lastMillis, world.now() + delay);
             other.arriving.add(new Arriving(other.lastMillis, bytes.toByteArray()));
             other.arrivingBytes += bytes.size();
             world.trace(Arrays.hashCode(bytes.toByteArray()));

@@ -27,7 +27,7 @@ final class NodeSettings {
         return new ShardSettings(queue, true, 1_000, 10_000, 1 << 24, 100_000, REATTACH_MILLIS);
     }
 
-    static ClientLimits clients() {
+    static ClientLimits clients(long connectMillis) {
         ClientLimits usual = ClientLimits.DEFAULT;
         return new ClientLimits(
                 QoS.EXACTLY_ONCE,
@@ -44,7 +44,7 @@ final class NodeSettings {
                 usual.subscriptionsMax(),
                 usual.queue(),
                 usual.outboundBytesMax(),
-                2 * CONNECT_MILLIS,
+                2 * connectMillis,
                 15_000,
                 usual.slowReaderTimeoutMillis(),
                 usual.publishRate(),

@@ -178,7 +178,7 @@ final class Promises {
         }
     }
 
-    private void connections() {
+    void connections() {
         Map<String, SimConnection> open = new HashMap<>();
         for (SimConnection conn : world.conns) {
             if (conn.isOpenAtServer()) {

@@ -79,7 +79,7 @@ final class Running {
                 new ClusterCore(
                         settings(id, incarnation),
                         new CoreHost(
-                                disk, loop, world.clock, world.clock::millis, links, log, ends),
+                                disk, loop, node::timeOfDay, world.clock::millis, links, log, ends),
                         1);
         card =
                 new MemberCard(
@@ -105,7 +105,7 @@ final class Running {
         loop.execute(() -> core.join(services));
     }
 
-    private static CoreSettings settings(NodeId id, Incarnation incarnation) {
+    private CoreSettings settings(NodeId id, Incarnation incarnation) {
         return new CoreSettings(
                 id,
                 incarnation.disk(),
@@ -113,7 +113,7 @@ final class Running {
                 Long.MIN_VALUE | incarnation.random() * 31 + incarnation.boot(),
                 new BootstrapRules("sim", Simulation.NODES, NodeSettings.SHARDS, 3, Set.of()),
                 DrainSettings.DEFAULT,
-                NodeSettings.CONNECT_MILLIS,
+                world.connectMillis,
                 NodeSettings.GRACE_MILLIS,
                 NodeSettings.SHUTDOWN_DELAY_MILLIS,
                 8L << 20,

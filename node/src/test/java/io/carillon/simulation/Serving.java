@@ -41,6 +41,8 @@ final class Serving {
                     "sim", ListenerInfo.Transport.TCP, ListenerInfo.ClientCertificates.NONE);
 
     final PublishDispatcher dispatcher;
+final Shards shards;
+final ShardMetrics metrics = new ShardMetrics();
 
     private final EmbeddedChannel eventLoop;
     private final ConnectionFactory connections;
@@ -69,7 +71,7 @@ final class Serving {
         AtomicReference<Shards> all = new AtomicReference<>();
         RetainedSource retained = core.retained(all::get);
         TopicTrie trie = core.routes().trie();
-        Shards shards =
+        shards =
                 Shards.of(
                         NodeSettings.SHARDS,
                         shardLoops,
@@ -83,7 +85,7 @@ final class Serving {
                         PublishRights.UNCHANGED,
                         world.clock,
                         NodeSettings.shards(),
-                        new ShardMetrics());
+                        metrics);
         all.set(shards);
         List<DeliveryLoop> eventLoops =
                 core.deduplicating(
@@ -97,7 +99,7 @@ final class Serving {
         connections =
                 new ConnectionFactory(
                         new Broker(
-                                NodeSettings.clients(),
+                                NodeSettings.clients(world.connectMillis),
                                 DecoderLimits.DEFAULT,
                                 deliveryLoops,
                                 trie,

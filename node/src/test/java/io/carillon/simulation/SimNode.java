@@ -1,5 +1,10 @@
 package io.carillon.simulation;
 
+import java.time.Instant;
+import io.carillon.metrics.Metric;
+import io.carillon.metrics.BrokerMetrics;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import java.util.Optional;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.loop.ManualLoop;
@@ -31,6 +36,7 @@ final class SimNode {
     private long failuresBefore;
     private @Nullable String obstacle = "not started";
     private int lapses;
+private long clockOffsetMillis;
     private long takenForReadyUntil;
 
     SimNode(Simulation simulation, World world, int number) {
@@ -113,7 +119,12 @@ final class SimNode {
         pausedUntil = world.now() + millis;
     }
 
-    void hangDisk(long millis) {
+    /** Sets the time of day a second forward, which ends the lease. */
+void jumpClock() { clockOffsetMillis += 1_000; }
+
+Instant timeOfDay() { return world.clock.instant().plusMillis(clockOffsetMillis); }
+
+void hangDisk(long millis) {
         diskHangsUntil = world.now() + millis;
     }
 
@@ -138,7 +149,24 @@ final class SimNode {
         return !stopping && (isReady() || isUp() && world.now() < takenForReadyUntil);
     }
 
-    int replicas() {
+    boolean holds(int shard) { return replica(shard).isPresent(); }
+
+boolean leads(int shard) { return replica(shard).filter(each -> each.role() == ReplicaStats.Role.LEADER).isPresent(); }
+
+private Optional<ReplicaStats> replica(int shard) {
+return running().log.replicas().stream().filter(each -> each.shard().number() == shard).findAny();
+}
+
+/** SUBACK barriers of this start that ended by their timer. */
+long routeTimeouts() {
+BrokerMetrics.Builder metrics = BrokerMetrics.builder();
+running().core.figures().count(metrics);
+return metrics.build().value(Metric.ROUTE_TIMEOUTS) ;
+}
+
+long reattachTimeouts() { return running().serving.metrics.reattachTimeouts.sum(); }
+
+int replicas() {
         return running().log.replicas().size();
     }
 

@@ -59,6 +59,9 @@ final class RemoteInterest {
 
     private int repairTimeouts;
 
+/** The announcer was asked for its digest again. Its changes are applied meanwhile. */
+private boolean outdated;
+
     /** Counts calls of {@link #leave}; only the last one goes on. */
     private int withdrawals;
 
@@ -81,7 +84,7 @@ final class RemoteInterest {
     }
 
     boolean isComplete() {
-        return phase == Phase.COMPLETE;
+        return phase == Phase.COMPLETE && !outdated;
     }
 
     boolean isLeaving() {
@@ -176,11 +179,7 @@ final class RemoteInterest {
     }
 
     /** What is known may be old; it stays until the announcer has said more. */
-    void outdate() {
-        if (phase == Phase.COMPLETE) {
-            rest(Phase.ORPHANED);
-        }
-    }
+    void outdate() { outdated = true; }
 
     /** Looks after what got stuck, and after memory that isn't needed. */
     void tick() {
@@ -299,6 +298,7 @@ final class RemoteInterest {
     /** Leaves whatever was under way. */
     private void rest(Phase next) {
         phase = next;
+outdated = false;
         repair = null;
         placed = false;
         if (bulkRead != null) {

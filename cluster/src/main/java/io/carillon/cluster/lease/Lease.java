@@ -45,6 +45,7 @@ public final class Lease implements HeartbeatPayload, Executor {
 
     private final long startMillis;
     private final List<Runnable> waiting = new ArrayList<>();
+private final List<Runnable> outlasting = new ArrayList<>();
 
     /** The shortest terms in the view: a promise lasts only as long as its giver is configured. */
     private LeaseTerms relied;
@@ -92,21 +93,23 @@ public final class Lease implements HeartbeatPayload, Executor {
         tick();
     }
 
-    /** True while this node may act on what it knows. Any thread. */
+    
+
+/** True while this node may act on what it knows. Any thread. */
     @AnyThread
     public boolean isHeld() {
         return nowMillis() < deadlineMillis;
     }
 
     /**
-     * True if this node counts on that start of the other one, and nobody that it counts on has
+     * True if this node counts on that start of the other one, gets its heartbeats, and nobody that it counts on has
      * said for {@link LeaseTerms#answerMillis} that it counts on others. Also while the lease is
      * not held: so it is just after a network has healed.
      */
     public boolean countsOn(NodeId node, Incarnation incarnation) {
         loop.assertInside();
         look();
-        return view.has(node, incarnation) && !discord.lasts(terms.answerMillis(), nowMillis());
+        return view.has(node, incarnation) && !discord.isSilent(node, terms.answerMillis(), nowMillis()) && !discord.lasts(terms.answerMillis(), nowMillis());
     }
 
     /**
@@ -134,12 +137,16 @@ public final class Lease implements HeartbeatPayload, Executor {
     /**
      * Runs a task once a node that has left acts on nothing any more that was promised to it, by
      * this node or by others. It may publish for longer than it may answer subscribers, so {@link
-     * #execute} alone would be early.
+     * #execute} alone would be early. The task needs the agreement of the current view, but not {@link #resume}: resuming waits for departed nodes.
      */
     public void outlast(NodeId gone, Runnable task) {
         loop.assertInside();
         look();
-        loop.schedule(owedMillis(gone), () -> execute(task));
+        loop.schedule(owedMillis(gone), () -> {
+look();
+outlasting.add(task);
+settle();
+});
     }
 
     /** Those of the view that have not agreed within the term, for people. */
@@ -318,12 +325,17 @@ public final class Lease implements HeartbeatPayload, Executor {
         if (resumed && until > now) {
             deadlineMillis = Math.max(deadlineMillis, until);
         }
-        if (resumed && untilMillis(relied.answerMillis()) > now) {
-            List<Runnable> answers = List.copyOf(waiting);
-            waiting.clear();
-            answers.forEach(Runnable::run);
-        }
-    }
+        if (untilMillis(relied.answerMillis()) > now) {
+runAll(outlasting);
+if (resumed) { runAll(waiting); }
+}
+}
+
+private static void runAll(List<Runnable> tasks) {
+List<Runnable> due = List.copyOf(tasks);
+tasks.clear();
+due.forEach(Runnable::run);
+}
 
     private void end() {
         resumed = false;

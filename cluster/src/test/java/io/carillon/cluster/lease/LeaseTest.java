@@ -253,7 +253,21 @@ class LeaseTest {
         assertEquals(List.of(false), heldThen);
     }
 
-    /** The third has another view: that is found out before the lease ends. */
+    @Test
+void aDepartedNodeIsOutlastedOnceTheViewAgreesEvenWithoutTheLease() {
+    holdAll();
+    a.counts(b);
+    b.counts(a);
+    AtomicBoolean outlasted = new AtomicBoolean();
+    a.run(() -> a.lease.outlast(c.id, () -> outlasted.set(true)));
+    pass(6_000);
+    assertFalse(outlasted.get(), "another node may still renew its lease");
+    a.beat(b);
+    assertTrue(outlasted.get());
+    assertFalse(a.lease.isHeld());
+}
+
+/** The third has another view: that is found out before the lease ends. */
     @Test
     void whoIsCountedOnByAllButForAMomentIsCountedOn() {
         holdAll();
@@ -285,7 +299,16 @@ class LeaseTest {
         assertTrue(countsOnC());
     }
 
-    private void beatsFor(long millis) {
+    @Test
+void aNodeWithoutHeartbeatsIsNotVouchedForThoughItsLinkIsUp() {
+holdAll();
+pass(2_750);
+assertTrue(countsOnC());
+pass(250);
+assertFalse(countsOnC());
+}
+
+private void beatsFor(long millis) {
         for (long passed = 0; passed < millis; passed += 250) {
             beatAll();
             pass(250);

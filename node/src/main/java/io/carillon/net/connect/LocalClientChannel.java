@@ -74,6 +74,9 @@ final class LocalClientChannel implements ClientChannel {
     }
 
     @Override
+public boolean isOpen() { return connection.channel().isOpen(); }
+
+@Override
     public void leaderChanged() {
         connection.deliveryLoop().post(connection::leaderChanged);
     }

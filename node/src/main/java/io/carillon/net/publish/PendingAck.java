@@ -29,7 +29,10 @@ final class PendingAck implements Receipt {
         return !queue.isCleared();
     }
 
-    int packetId() {
+    @Override
+public boolean failsFast() { return true; }
+
+int packetId() {
         return packetId;
     }
 

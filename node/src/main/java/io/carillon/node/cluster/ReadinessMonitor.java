@@ -53,7 +53,10 @@ final class ReadinessMonitor {
     /** From when all is known until majority or lease are lost. */
     private boolean letsIn;
 
-    /** Whether all leaders have said which connections are in still. */
+    /** How much longer connections wait for this node to regain its lease. */
+private long graceMillis;
+
+/** Whether all leaders have said which connections are in still. */
     private boolean settled;
 
     /** How many clients go at a look since this node is drained; 0 if it is not. */
@@ -150,10 +153,13 @@ final class ReadinessMonitor {
         }
         if (lease.isHeld()) {
             held.run();
+serving.ageLeaderlessShards(LOOK_MILLIS, lease.longestTermMillis() * 3 / 2);
         }
         String missing = missing(obstacle);
         letsIn = !turnsAway && lease.isHeld() && (letsIn || missing == null);
-        serving.obstacle(letsIn || missing == null ? null : obstacle(missing));
+        graceMillis = letsIn ? 2 * lease.longestTermMillis() : Math.max(0, graceMillis - LOOK_MILLIS);
+boolean brief = graceMillis > 0 && !turnsAway && lease.countsOnMajority();
+serving.obstacle(letsIn || missing == null ? null : obstacle(missing, brief));
         if (!Objects.equals(missing, waitsFor)) {
             waitsFor = missing;
             readiness.accept(missing);
@@ -167,12 +173,11 @@ final class ReadinessMonitor {
         sendAway(majority && lease.countsOnMajority());
     }
 
-    private static ServingGate.Obstacle obstacle(String missing) {
+    private static ServingGate.Obstacle obstacle(String missing, boolean brief) {
         return new ServingGate.Obstacle(
                 missing.equals(DRAINED)
                         ? ReasonCode.USE_ANOTHER_SERVER
-                        : ReasonCode.SERVER_UNAVAILABLE,
-                missing);
+                        : ReasonCode.SERVER_UNAVAILABLE, missing, brief);
     }
 
     private @Nullable String missing(@Nullable String obstacle) {

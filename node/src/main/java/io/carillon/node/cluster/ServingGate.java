@@ -1,5 +1,7 @@
 package io.carillon.node.cluster;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.publish.PublishDispatcher;
@@ -11,17 +13,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of the cluster while this node may serve: with a majority in reach, and not drained.
- * Else nobody is let in.
+ * Otherwise connections are rejected, or wait if the obstacle is about to clear.
  */
 @AnyThread
 final class ServingGate implements SessionOwner {
-    private final ClusterSessions sessions;
+    /** Further connections are rejected instead of waiting. */
+private static final int WAITING_MAX = 1_000;
+
+private final ClusterSessions sessions;
     private final PublishDispatcher dispatcher;
     private volatile @Nullable Obstacle obstacle =
-            new Obstacle(ReasonCode.SERVER_UNAVAILABLE, "this node has not joined its cluster yet");
+            new Obstacle(ReasonCode.SERVER_UNAVAILABLE, "this node has not joined its cluster yet", false);
 
-    /** The reason why nobody is let in, for clients and for people. */
-    record Obstacle(ReasonCode reason, String cause) {}
+/** Guarded by this. */
+private final List<AttachRequest> waiting = new ArrayList<>();
+
+    /** The reason why nobody is let in, for clients and for people.
+ *
+ * @param brief whether connections wait for it to clear
+ */
+record Obstacle(ReasonCode reason, String cause, boolean brief) {}
 
     ServingGate(ClusterSessions sessions, PublishDispatcher dispatcher) {
         this.sessions = sessions;
@@ -29,7 +40,14 @@ final class ServingGate implements SessionOwner {
     }
 
     /** Why nobody is let in; null lets them in. */
-    void obstacle(@Nullable Obstacle found) {
+    synchronized void obstacle(@Nullable Obstacle found) {
+if (found == null || !found.brief()) {
+for (AttachRequest request : waiting) {
+// A connection that gave up must not take over the client's next one.
+decide(request, request.channel().isOpen() ? found : obstacle);
+}
+waiting.clear();
+}
         obstacle = found;
     }
 
@@ -38,15 +56,29 @@ final class ServingGate implements SessionOwner {
         return sessions.isSettled();
     }
 
-    @Override
+    /** Counts time in which shards could have elected leaders; see {@link PublishDispatcher#age}. */
+void ageLeaderlessShards(long millis, long failoverMillisMax) { dispatcher.age(millis, failoverMillisMax); }
+
+@Override
     public void attach(AttachRequest request) {
-        Obstacle found = obstacle;
-        if (found == null) {
-            sessions.attach(request);
-        } else {
-            request.channel().refused(found.reason(), found.cause());
-        }
-    }
+        if (obstacle == null) { decide(request, null); } else { holdOrDecide(request); }
+}
+
+private synchronized void holdOrDecide(AttachRequest request) {
+Obstacle found = obstacle;
+if (found != null && found.brief() && waiting.size() < WAITING_MAX) { waiting.add(request); } else { decide(request, found); }
+}
+
+private void decide(AttachRequest request, @Nullable Obstacle found) {
+if (found != null) {
+request.channel().refused(found.reason(), found.cause());
+
+} else if (dispatcher.isShardUnavailable(request.clientId())) {
+request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, "the shard of the client ID has no quorum; try again later");
+} else {
+sessions.attach(request);
+}
+}
 
     @Override
     public void execute(String clientId, long attachment, SessionCommand command) {

@@ -1,5 +1,7 @@
 package io.carillon.peers.publish;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.carillon.cluster.NodeId;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.loop.Loop;
@@ -30,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * it, to whoever takes it then. On the cluster loop, but for the counters.
  */
 final class DeliverySender {
-    private static final long RETRY_MILLIS = 100;
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.publish");
+private static final long RETRY_MILLIS = 100;
 
     /** In place of a frame's number: it is with a shard of this node. */
     private static final long HERE = -1;
@@ -45,9 +48,8 @@ final class DeliverySender {
     /** What this start of the node calls itself. */
     private final long source;
 
-    private final DeliveryStreams ways = new DeliveryStreams();
+    private final DeliveryStreams ways;
     private final Map<Long, OutgoingPublish> underWay = new HashMap<>();
-    private final AtomicLong bytes = new AtomicLong();
     private final LongAdder sentAgain = new LongAdder();
 
     /** Begins elsewhere at each start: a late answer to an earlier one must not fit. */
@@ -61,7 +63,8 @@ final class DeliverySender {
             Peers peers,
             ShardLeaders leaders,
             Supplier<ShardRouter> publisher,
-            long source) {
+            long source, DeliveryBudget budget) {
+this.ways = new DeliveryStreams(budget);
         this.loop = loop;
         this.shards = shards;
         this.peers = peers;
@@ -74,10 +77,7 @@ final class DeliverySender {
         leaders.listen(this::leaderChanged);
     }
 
-    /** Bytes of what is not answered yet. Any thread. */
-    long unansweredBytes() {
-        return bytes.get();
-    }
+    
 
     /** What was sent again since it had not been taken. Any thread. */
     long sentAgain() {
@@ -97,8 +97,7 @@ final class DeliverySender {
     boolean give(PendingDelivery delivery, List<OutgoingPublish> frames) {
         NodeId taker = delivery.stream().open();
         if (delivery.isAwaited()) {
-            bytes.addAndGet(delivery.bytes());
-            delivery.stream().add(delivery);
+            enqueue(delivery);
         }
         if (taker != null) {
             place(delivery, taker, frames);
@@ -106,7 +105,36 @@ final class DeliverySender {
         return taker != null || delivery.isAwaited();
     }
 
-    private void place(PendingDelivery delivery, NodeId taker, List<OutgoingPublish> frames) {
+    private static void enqueue(PendingDelivery delivery) {
+DeliveryStream stream = delivery.stream();
+if (stream.rejects(delivery.failsFast())) {
+delivery.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+return;
+}
+stream.add(delivery);
+if (stream.isUnavailable()) { delivery.releaseSubscribers(); }
+}
+
+/** See {@link PublishDispatcher#age}. */
+void age(long millis, long failoverMillisMax) {
+for (DeliveryStream stream : ways.toShards()) {
+if (stream.age(millis, failoverMillisMax)) {
+LOG.warn("shard {} has had no leader for {} ms: rejecting connections and messages that need it; restore a quorum of its replicas", stream.shard(), failoverMillisMax);
+rejectBacklog(stream);
+}
+}
+}
+
+private static void rejectBacklog(DeliveryStream stream) {
+List<PendingDelivery> backlog = stream.unanswered();
+stream.dropFailingFast();
+for (PendingDelivery delivery : backlog) {
+delivery.releaseSubscribers();
+if (delivery.failsFast()) { delivery.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR); }
+}
+}
+
+private void place(PendingDelivery delivery, NodeId taker, List<OutgoingPublish> frames) {
         if (taker.equals(peers.self())) {
             giveHere(delivery);
         } else {
@@ -197,24 +225,18 @@ final class DeliverySender {
             delivery.back();
             delivery.stream().refuse();
             retryLater();
-        } else if (forget(delivery)) {
+        } else if (delivery.stream().remove(delivery)) {
             delivery.done(outcome);
         }
     }
 
-    /** False if it was forgotten before. */
-    private boolean forget(PendingDelivery delivery) {
-        boolean was = delivery.stream().remove(delivery);
-        if (was) {
-            bytes.addAndGet(-delivery.bytes());
-        }
-        return was;
-    }
+    
 
     private void leaderChanged(int shard, @Nullable NodeId leader) {
         DeliveryStream stream = ways.toShard(shard);
         boolean wasHere = peers.self().equals(stream.leader());
-        stream.leader(leader);
+        if (leader != null && stream.isUnavailable()) { LOG.info("shard {} is available again, led by {}", shard, leader); }
+stream.leader(leader);
         if (wasHere) { // what the shard's loop has still to refuse comes back first
             stream.hold();
             shards.runAfterQueued(shard, () -> loop.execute(() -> released(stream)));
@@ -236,7 +258,7 @@ final class DeliverySender {
                 return;
             }
             if (!delivery.isCurrent()) {
-                forget(delivery);
+                delivery.stream().remove(delivery);
                 delivery.done(ReasonCode.USE_ANOTHER_SERVER);
                 continue;
             }
@@ -271,7 +293,7 @@ final class DeliverySender {
     /** The node is gone, and its transient sessions with it; shared ones may have other members. */
     private void giveUp(DeliveryStream stream) {
         for (PendingDelivery delivery : stream.unanswered()) {
-            forget(delivery);
+            delivery.stream().remove(delivery);
             Receipt share = delivery.share();
             if (delivery.purpose() instanceof Purpose.Member(String filter, long _)
                     && share != null

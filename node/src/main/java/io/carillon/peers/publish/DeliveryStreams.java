@@ -17,8 +17,14 @@ final class DeliveryStreams {
     private final List<DeliveryStream> toShards = new ArrayList<>();
     private final Map<NodeId, DeliveryStream> toNodes = new LinkedHashMap<>();
 
-    void addShard(@Nullable NodeId leader) {
-        toShards.add(new DeliveryStream(toShards.size(), leader));
+    private final DeliveryBudget budget;
+
+DeliveryStreams(DeliveryBudget budget) { this.budget = budget; }
+
+List<DeliveryStream> toShards() { return toShards; }
+
+void addShard(@Nullable NodeId leader) {
+        toShards.add(new DeliveryStream(toShards.size(), leader, budget));
     }
 
     DeliveryStream toShard(int shard) {
@@ -26,7 +32,7 @@ final class DeliveryStreams {
     }
 
     DeliveryStream toNode(NodeId node) {
-        return toNodes.computeIfAbsent(node, to -> new DeliveryStream(Part.TRANSIENTS, to));
+        return toNodes.computeIfAbsent(node, to -> new DeliveryStream(Part.TRANSIENTS, to, budget));
     }
 
     /** Those on which a pending delivery was not taken. */

@@ -1,5 +1,6 @@
 package io.carillon.peers.retained;
 
+import java.util.function.IntPredicate;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
@@ -37,6 +38,7 @@ public final class RemoteRetained implements RetainedSource {
     private final Supplier<Shards> shards;
     private final Peers peers;
     private final ShardLeaders leaders;
+private final IntPredicate unavailable;
 
     /** A look-up that waits for its page. */
     private record Reading(RetainedQuery query, Consumer<RetainedPage> sink, int tries) {
@@ -48,12 +50,14 @@ public final class RemoteRetained implements RetainedSource {
     /**
      * @param loop the cluster loop
      * @param shards of this node; asked for when there is something to read
+     * @param unavailable true of a shard that is not worth waiting for
      */
-    public RemoteRetained(Loop loop, Supplier<Shards> shards, Peers peers, ShardLeaders leaders) {
+    public RemoteRetained(Loop loop, Supplier<Shards> shards, Peers peers, ShardLeaders leaders, IntPredicate unavailable) {
         this.loop = loop;
         this.shards = shards;
         this.peers = peers;
         this.leaders = leaders;
+this.unavailable = unavailable;
     }
 
     @Override
@@ -123,7 +127,7 @@ public final class RemoteRetained implements RetainedSource {
     }
 
     private void later(Reading reading) {
-        if (reading.tries() < TRIES_MAX) {
+        if (reading.tries() < TRIES_MAX && !unavailable.test(reading.query().shard())) {
             loop.schedule(RETRY_MILLIS, () -> read(reading.again()));
             return;
         }

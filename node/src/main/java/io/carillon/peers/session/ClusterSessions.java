@@ -25,7 +25,8 @@ public final class ClusterSessions implements SessionOwner {
      */
     private static final int TASKS_MAX = 10_000;
 
-    private final Shards shards;
+    private final Peers peers;
+private final Shards shards;
     private final Loop loop;
     private final LocalClients localClients;
     private final RemoteClients remoteClients;
@@ -48,7 +49,8 @@ public final class ClusterSessions implements SessionOwner {
             Loop loop,
             long connectMillis,
             long firstNumber) {
-        this.shards = shards;
+        this.peers = peers;
+this.shards = shards;
         this.loop = loop;
         this.localClients =
                 new LocalClients(peers, leaders, shards, loop, connectMillis, firstNumber);
@@ -98,7 +100,9 @@ public final class ClusterSessions implements SessionOwner {
         localClients.left(node);
         return () -> {
             remoteClients.gone(node, lost);
-            reattachRounds.left(node);
+            if (!peers.mayServe(node)) { // one that has rejoined must answer
+reattachRounds.left(node);
+}
         };
     }
 

@@ -90,7 +90,10 @@ final class ReattachAudit {
             open.put(shard, Asked.NOBODY);
             return;
         }
-        AuditRequest question = new AuditRequest(localClients.newNumber(), shard);
+        // A retry keeps its number, so that a response slower than the retries still counts.
+Asked before = open.getOrDefault(shard, Asked.NOBODY);
+long call = leader.equals(before.leader()) ? before.call() : localClients.newNumber();
+AuditRequest question = new AuditRequest(call, shard);
         open.put(shard, new Asked(leader, question.call(), 0));
         if (leader.equals(peers.self())) {
             received(leader, question);

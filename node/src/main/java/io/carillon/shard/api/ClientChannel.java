@@ -39,4 +39,7 @@ public interface ClientChannel {
      * from it. Never on a node that stands alone.
      */
     default void leaderChanged() {}
+
+/** False if the connection is known to be closed. Any thread. */
+default boolean isOpen() { return true; }
 }

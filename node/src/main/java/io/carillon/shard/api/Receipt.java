@@ -1,5 +1,6 @@
 package io.carillon.shard.api;
 
+import java.util.function.Consumer;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.Inbound;
 
@@ -30,4 +31,20 @@ public interface Receipt {
     default boolean isCurrent() {
         return true;
     }
+
+/**
+ * True if an error reaches a publisher that can retry, so the message is rejected rather than
+ * queued for an unavailable shard. Not so for wills, messages that were acknowledged before, and
+ * QoS 2 of persistent sessions, where a retry would be a duplicate.
+ */
+default boolean failsFast() { return false; }
+
+/** A receipt that {@link #failsFast}. */
+static Receipt failingFast(Consumer<ReasonCode> whenDone) {
+return new Receipt() {
+@Override public void done(ReasonCode outcome) { whenDone.accept(outcome); }
+
+@Override public boolean failsFast() { return true; }
+};
+}
 }

@@ -21,7 +21,10 @@ public final class ShardMetrics {
     public final LongAdder subscriptionsTooLong = new LongAdder();
     public final LongAdder refused = new LongAdder();
 
-    /** Durable sessions, connected or not. */
+    /** Leaderships that stopped waiting for a node to report its connections. */
+public final LongAdder reattachTimeouts = new LongAdder();
+
+/** Durable sessions, connected or not. */
     public final AtomicLong sessions = new AtomicLong();
 
     /** What these take of the memory, as they are counted for their limits. */

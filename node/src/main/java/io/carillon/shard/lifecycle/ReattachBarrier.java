@@ -1,5 +1,7 @@
 package io.carillon.shard.lifecycle;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.state.ShardContext;
@@ -16,7 +18,9 @@ import java.util.function.Consumer;
  * nodes that ask, within that time. On the shard's loop.
  */
 public final class ReattachBarrier {
-    private final ShardContext shard;
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+private final ShardContext shard;
     private final Consumer<AttachRequest> admission;
     private final Consumer<Boolean> answered;
     private final List<AttachRequest> waiting = new ArrayList<>();
@@ -43,8 +47,16 @@ public final class ReattachBarrier {
         answered.accept(false);
         shard.routeAnnouncer()
                 .awaitReattach(shard.number(), () -> shard.later(() -> answered(call)));
-        shard.schedule(TakeoverBarrier.millisMax(shard), () -> finish(call));
-    }
+        shard.schedule(TakeoverBarrier.millisMax(shard), () -> timeOut(call));
+}
+
+private void timeOut(int call) {
+if (call == calls && !over) {
+shard.metrics().reattachTimeouts.increment();
+LOG.warn("shard {}: a node has not reported its connections in time; accepting new ones without it. Check for an overloaded or unreachable node", shard.number());
+finish(call);
+}
+}
 
     private void answered(int call) {
         if (call == calls) {
