@@ -42,10 +42,11 @@ public final class PublishReceipt implements Receipt {
         return whole.isCurrent();
     }
 
-@Override
-public boolean failsFast() { return whole.failsFast(); }
+    @Override
+    public boolean failsFast() {
+        return whole.failsFast();
+    }
 
-    
     private synchronized void fail(ReasonCode error) {
         if (!outcome.isError() || severity(error) >= severity(outcome)) {
             outcome = error;

@@ -1,11 +1,10 @@
 package io.carillon.simulation;
 
-import java.util.Comparator;
-import java.util.Collections;
 import io.carillon.cluster.membership.MemberCard;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Each node's list of members, as a membership protocol would find it out: late, each at its own
@@ -116,23 +115,27 @@ final class Membership {
         List<List<SimNode>> groups = new ArrayList<>();
         while (!left.isEmpty()) {
             List<SimNode> best = connected(left);
-groups.add(best);
+            groups.add(best);
             left.removeAll(best);
         }
         return groups;
     }
 
     /** Drops the node with the most cut links, the last among equals, until no link is cut. */
-private List<SimNode> connected(List<SimNode> candidates) {
-List<SimNode> group = new ArrayList<>(candidates);
-while (true) {
-SimNode worst = Collections.max(group.reversed(), Comparator.comparingLong(node -> cuts(node, group)));
-if (cuts(worst, group) == 0) { return group; }
-group.remove(worst);
-}
-}
+    private List<SimNode> connected(List<SimNode> candidates) {
+        List<SimNode> group = new ArrayList<>(candidates);
+        while (true) {
+            SimNode worst =
+                    Collections.max(
+                            group.reversed(), Comparator.comparingLong(node -> cuts(node, group)));
+            if (cuts(worst, group) == 0) {
+                return group;
+            }
+            group.remove(worst);
+        }
+    }
 
-private long cuts(SimNode node, List<SimNode> group) {
-return group.stream().filter(other -> !net.connects(node.number, other.number)).count();
-}
+    private long cuts(SimNode node, List<SimNode> group) {
+        return group.stream().filter(other -> !net.connects(node.number, other.number)).count();
+    }
 }

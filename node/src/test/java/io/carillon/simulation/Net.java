@@ -1,7 +1,5 @@
 package io.carillon.simulation;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.carillon.cluster.link.frame.Frame;
 import io.carillon.cluster.link.frame.PeerConnection;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +12,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ final class Net {
     private final long[][] cutMillis;
     private final List<Pipe> pipes = new ArrayList<>();
     private final Map<SimNode, Long> latencyMillis = new HashMap<>();
-private boolean slow;
+    private boolean slow;
 
     Net(World world, List<SimNode> nodes, int count) {
         this.world = world;
@@ -89,10 +89,12 @@ private boolean slow;
     }
 
     /** Delays all that the node sends. */
-void delay(SimNode node, long millis) { latencyMillis.put(node, millis); }
+    void delay(SimNode node, long millis) {
+        latencyMillis.put(node, millis);
+    }
 
-void heal() {
-latencyMillis.clear();
+    void heal() {
+        latencyMillis.clear();
         pipes.forEach(Pipe::heals);
         for (boolean[] row : cut) {
             Arrays.fill(row, false);
@@ -272,7 +274,7 @@ latencyMillis.clear();
                 throw new UncheckedIOException(e);
             }
             long delay = delayMillis() + latencyMillis.getOrDefault(owner, 0L);
-other.lastMillis = Math.max(other.lastMillis, world.now() + delay);
+            other.lastMillis = Math.max(other.lastMillis, world.now() + delay);
             other.arriving.add(new Arriving(other.lastMillis, bytes.toByteArray()));
             other.arrivingBytes += bytes.size();
             world.trace(Arrays.hashCode(bytes.toByteArray()));

@@ -1,11 +1,12 @@
 package io.carillon.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,66 +16,74 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dcarillon.seeds=20} runs so many seeds, from {@code -Dcarillon.firstSeed} on.
  */
 class PartitionTest {
-/** The stalled node renews a promise as it wakes after 4.75 s; that lasts 5 s. */
-private static final long SERVED_MILLIS_MAX = 11_000;
+    /** The stalled node renews a promise as it wakes after 4.75 s; that lasts 5 s. */
+    private static final long SERVED_MILLIS_MAX = 11_000;
 
-private Simulation simulation;
-private SimNode faulty;
-private List<SimNode> healthy;
-private PartitionProbes probes;
+    private Simulation simulation;
+    private SimNode faulty;
+    private List<SimNode> healthy;
+    private PartitionProbes probes;
 
-static Stream<Arguments> clusters() {
-long first = Long.getLong("carillon.firstSeed", 1);
-return LongStream.range(first, first + Math.max(1, Long.getLong("carillon.seeds", 0))).boxed()
-.flatMap(seed -> Stream.of(3, 9, 30).map(nodes -> Arguments.of(nodes, seed)));
-}
+    static Stream<Arguments> clusters() {
+        long first = Long.getLong("carillon.firstSeed", 1);
+        return LongStream.range(first, first + Math.max(1, Long.getLong("carillon.seeds", 0)))
+                .boxed()
+                .flatMap(seed -> Stream.of(3, 9, 30).map(nodes -> Arguments.of(nodes, seed)));
+    }
 
-private void begin(int nodes, long seed) {
-simulation = Simulation.ofSize(seed, nodes);
-simulation.await("shard 0 has a leader", 5_000, () -> simulation.nodes().stream().anyMatch(node -> node.leads(0)));
-faulty = simulation.nodes().stream().filter(node -> node.leads(0)).findAny().orElseThrow();
-healthy = simulation.nodes().stream().filter(node -> !node.equals(faulty)).toList();
-probes = new PartitionProbes(simulation, faulty, healthy);
-Log.say(simulation.world(), faulty + " becomes faulty");
-}
+    private void begin(int nodes, long seed) {
+        simulation = Simulation.ofSize(seed, nodes);
+        simulation.await(
+                "shard 0 has a leader",
+                5_000,
+                () -> simulation.nodes().stream().anyMatch(node -> node.leads(0)));
+        faulty = simulation.nodes().stream().filter(node -> node.leads(0)).findAny().orElseThrow();
+        healthy = simulation.nodes().stream().filter(node -> !node.equals(faulty)).toList();
+        probes = new PartitionProbes(simulation, faulty, healthy);
+        Log.say(simulation.world(), faulty + " becomes faulty");
+    }
 
-@ParameterizedTest
-@MethodSource("clusters")
-void aStallDuringAOneWayCutDelaysClientsButRejectsNone(int nodes, long seed) {
-begin(nodes, seed);
-boolean inbound = (seed + nodes / 9) % 2 == 1; // both directions within one seed
+    @ParameterizedTest
+    @MethodSource("clusters")
+    void aStallDuringAOneWayCutDelaysClientsButRejectsNone(int nodes, long seed) {
+        begin(nodes, seed);
+        boolean inbound = (seed + nodes / 9) % 2 == 1; // both directions within one seed
 
-for (SimNode node : healthy) {
-simulation.net().cut(inbound ? node.number : faulty.number, inbound ? faulty.number : node.number);
-}
-simulation.world().in(2_750, () -> healthy.getLast().pause(2_000));
-probes.start();
-simulation.await("the majority serves", SERVED_MILLIS_MAX, probes::areServed);
-assertFalse(faulty.isReady());
-assertTrue(healthy.stream().allMatch(SimNode::isReady));
-simulation.net().heal();
-end();
-}
+        for (SimNode node : healthy) {
+            simulation
+                    .net()
+                    .cut(
+                            inbound ? node.number : faulty.number,
+                            inbound ? faulty.number : node.number);
+        }
+        simulation.world().in(2_750, () -> healthy.getLast().pause(2_000));
+        probes.start();
+        simulation.await("the majority serves", SERVED_MILLIS_MAX, probes::areServed);
+        assertFalse(faulty.isReady());
+        assertTrue(healthy.stream().allMatch(SimNode::isReady));
+        simulation.net().heal();
+        end();
+    }
 
-@ParameterizedTest
-@MethodSource("clusters")
-void aNodeRegainsItsLeaseOverSlowLinks(int nodes, long seed) {
-begin(nodes, seed);
-simulation.net().delay(faulty, 1_500);
-simulation.world().in(3_000, faulty::jumpClock);
-probes.start();
-simulation.await("the majority serves", SERVED_MILLIS_MAX, probes::areServed);
-end();
-assertEquals(1, faulty.lapses());
-healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
-healthy.forEach(node -> assertEquals(0, node.routeTimeouts(), "SUBACKs at " + node));
-}
+    @ParameterizedTest
+    @MethodSource("clusters")
+    void aNodeRegainsItsLeaseOverSlowLinks(int nodes, long seed) {
+        begin(nodes, seed);
+        simulation.net().delay(faulty, 1_500);
+        simulation.world().in(3_000, faulty::jumpClock);
+        probes.start();
+        simulation.await("the majority serves", SERVED_MILLIS_MAX, probes::areServed);
+        end();
+        assertEquals(1, faulty.lapses());
+        healthy.forEach(node -> assertEquals(0, node.lapses(), node + " was unready"));
+        healthy.forEach(node -> assertEquals(0, node.routeTimeouts(), "SUBACKs at " + node));
+    }
 
-private void end() {
-simulation.await("all nodes are ready", 20_000, simulation::allReady);
-simulation.pass(2_000);
-probes.verify();
-healthy.forEach(node -> assertEquals(0, node.reattachTimeouts(), "timeouts at " + node));
-simulation.nodes().forEach(node -> assertEquals(0, node.failures()));
-}
+    private void end() {
+        simulation.await("all nodes are ready", 20_000, simulation::allReady);
+        simulation.pass(2_000);
+        probes.verify();
+        healthy.forEach(node -> assertEquals(0, node.reattachTimeouts(), "timeouts at " + node));
+        simulation.nodes().forEach(node -> assertEquals(0, node.failures()));
+    }
 }

@@ -1,12 +1,13 @@
 package io.carillon.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.carillon.mqtt.packet.QoS;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.Comparator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,54 +15,83 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two of seven nodes die, and with them the quorum of shard 0. */
 class QuorumLossTest {
-private static final int DEAD_SHARD = 0;
+    private static final int DEAD_SHARD = 0;
 
-private final Simulation simulation = Simulation.ofSize(3, 7);
-private final List<SimNode> nodes = simulation.nodes();
+    private final Simulation simulation = Simulation.ofSize(3, 7);
+    private final List<SimNode> nodes = simulation.nodes();
 
-@ParameterizedTest
-@ValueSource(booleans = {true, false})
-void onlyWhatNeedsTheShardIsRejected(boolean leaderSurvives) {
-List<SimNode> dead = nodes.stream().filter(node -> node.holds(DEAD_SHARD)).sorted(Comparator.comparing(node -> node.leads(DEAD_SHARD) == leaderSurvives)).limit(2).toList();
-int liveShard = IntStream.range(0, NodeSettings.SHARDS).filter(shard -> !dead.stream().allMatch(node -> node.holds(shard))).findFirst().orElseThrow();
-SimNode node = nodes.stream().filter(each -> !each.holds(DEAD_SHARD)).findFirst().orElseThrow();
-SimClient affected = simulation.connect(node, name(node, "a", DEAD_SHARD), true, "t/all");
-SimClient bystander = simulation.connect(node, name(node, "b", liveShard), true, "t/#");
-SimClient publisher = simulation.connect(node, name(node, "p", liveShard), true);
-simulation.await("clients subscribe", 5_000, () -> Stream.of(affected, bystander, publisher).allMatch(SimClient::isSubscribed));
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyWhatNeedsTheShardIsRejected(boolean leaderSurvives) {
+        List<SimNode> dead =
+                nodes.stream()
+                        .filter(node -> node.holds(DEAD_SHARD))
+                        .sorted(
+                                Comparator.comparing(
+                                        node -> node.leads(DEAD_SHARD) == leaderSurvives))
+                        .limit(2)
+                        .toList();
+        int liveShard =
+                IntStream.range(0, NodeSettings.SHARDS)
+                        .filter(shard -> !dead.stream().allMatch(node -> node.holds(shard)))
+                        .findFirst()
+                        .orElseThrow();
+        SimNode node =
+                nodes.stream().filter(each -> !each.holds(DEAD_SHARD)).findFirst().orElseThrow();
+        SimClient affected = simulation.connect(node, name(node, "a", DEAD_SHARD), true, "t/all");
+        SimClient bystander = simulation.connect(node, name(node, "b", liveShard), true, "t/#");
+        SimClient publisher = simulation.connect(node, name(node, "p", liveShard), true);
+        simulation.await(
+                "clients subscribe",
+                5_000,
+                () -> Stream.of(affected, bystander, publisher).allMatch(SimClient::isSubscribed));
 
-dead.forEach(SimNode::crash);
-Ledger.Sent retained = publish(publisher, name(node, "r/", DEAD_SHARD), QoS.AT_LEAST_ONCE, Ledger.Kind.BE_RETAINED);
-simulation.pass(5_000);
-assertFalse(publisher.isDone(), "it could be a failover so far");
-simulation.await("the backlog is rejected", 7_000, () -> retained.refusedMillis >= 0);
+        dead.forEach(SimNode::crash);
+        Ledger.Sent retained =
+                publish(
+                        publisher,
+                        name(node, "r/", DEAD_SHARD),
+                        QoS.AT_LEAST_ONCE,
+                        Ledger.Kind.BE_RETAINED);
+        simulation.pass(5_000);
+        assertFalse(publisher.isDone(), "it could be a failover so far");
+        simulation.await("the backlog is rejected", 7_000, () -> retained.refusedMillis >= 0);
 
-Ledger.Sent broadcast = publish(publisher, "t/all", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
-Ledger.Sent unrelated = publish(publisher, "t/other", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
-Ledger.Sent once = publish(publisher, "t/all", QoS.EXACTLY_ONCE, Ledger.Kind.PASS);
-SimClient rejected = simulation.connect(node, name(node, "c", DEAD_SHARD), true);
-SimClient accepted = simulation.connect(node, name(node, "d", liveShard), true, "new");
-simulation.pass(500);
-assertTrue(broadcast.refusedMillis >= 0);
-assertTrue(unrelated.isAccepted());
-assertFalse(once.isAccepted());
-assertEquals(Set.of(broadcast.number, unrelated.number, once.number), bystander.book.got.keySet());
-assertFalse(rejected.isConnecting());
-assertTrue(accepted.isSubscribed());
+        Ledger.Sent broadcast = publish(publisher, "t/all", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
+        Ledger.Sent unrelated = publish(publisher, "t/other", QoS.AT_LEAST_ONCE, Ledger.Kind.PASS);
+        Ledger.Sent once = publish(publisher, "t/all", QoS.EXACTLY_ONCE, Ledger.Kind.PASS);
+        SimClient rejected = simulation.connect(node, name(node, "c", DEAD_SHARD), true);
+        SimClient accepted = simulation.connect(node, name(node, "d", liveShard), true, "new");
+        simulation.pass(500);
+        assertTrue(broadcast.refusedMillis >= 0);
+        assertTrue(unrelated.isAccepted());
+        assertFalse(once.isAccepted());
+        assertEquals(
+                Set.of(broadcast.number, unrelated.number, once.number),
+                bystander.book.got.keySet());
+        assertFalse(rejected.isConnecting());
+        assertTrue(accepted.isSubscribed());
 
-dead.forEach(simulation::boot);
-simulation.await("the shard recovers", 20_000, () -> once.isAccepted() && affected.book.got.containsKey(once.number));
-assertEquals(List.of(), simulation.world().bad);
-nodes.forEach(each -> assertEquals(0, each.lapses() + each.failures(), each.toString()));
-}
+        dead.forEach(simulation::boot);
+        simulation.await(
+                "the shard recovers",
+                20_000,
+                () -> once.isAccepted() && affected.book.got.containsKey(once.number));
+        assertEquals(List.of(), simulation.world().bad);
+        nodes.forEach(each -> assertEquals(0, each.lapses() + each.failures(), each.toString()));
+    }
 
-private Ledger.Sent publish(SimClient client, String topic, QoS qos, Ledger.Kind kind) {
-client.publish(topic, qos, kind);
-return simulation.ledger().sent.getLast();
-}
+    private Ledger.Sent publish(SimClient client, String topic, QoS qos, Ledger.Kind kind) {
+        client.publish(topic, qos, kind);
+        return simulation.ledger().sent.getLast();
+    }
 
-/** A client ID or topic that belongs to the shard. */
-private static String name(SimNode node, String prefix, int shard) {
-return IntStream.range(0, 1_000).mapToObj(i -> prefix + i).filter(name -> node.running().serving.shards.number(name) == shard).findFirst().orElseThrow();
-}
+    /** A client ID or topic that belongs to the shard. */
+    private static String name(SimNode node, String prefix, int shard) {
+        return IntStream.range(0, 1_000)
+                .mapToObj(i -> prefix + i)
+                .filter(name -> node.running().serving.shards.number(name) == shard)
+                .findFirst()
+                .orElseThrow();
+    }
 }

@@ -41,8 +41,8 @@ final class Serving {
                     "sim", ListenerInfo.Transport.TCP, ListenerInfo.ClientCertificates.NONE);
 
     final PublishDispatcher dispatcher;
-final Shards shards;
-final ShardMetrics metrics = new ShardMetrics();
+    final Shards shards;
+    final ShardMetrics metrics = new ShardMetrics();
 
     private final EmbeddedChannel eventLoop;
     private final ConnectionFactory connections;

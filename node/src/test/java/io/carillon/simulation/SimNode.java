@@ -1,20 +1,20 @@
 package io.carillon.simulation;
 
-import java.time.Instant;
-import io.carillon.metrics.Metric;
-import io.carillon.metrics.BrokerMetrics;
-import io.carillon.cluster.replication.raft.group.ReplicaStats;
-import java.util.Optional;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.replication.raft.RaftLog;
+import io.carillon.cluster.replication.raft.group.ReplicaStats;
 import io.carillon.loop.ManualLoop;
+import io.carillon.metrics.BrokerMetrics;
+import io.carillon.metrics.Metric;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.memory.MemoryStore;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A node: a disk that stays, and what runs on it until it crashes. */
@@ -36,7 +36,7 @@ final class SimNode {
     private long failuresBefore;
     private @Nullable String obstacle = "not started";
     private int lapses;
-private long clockOffsetMillis;
+    private long clockOffsetMillis;
     private long takenForReadyUntil;
 
     SimNode(Simulation simulation, World world, int number) {
@@ -120,11 +120,15 @@ private long clockOffsetMillis;
     }
 
     /** Sets the time of day a second forward, which ends the lease. */
-void jumpClock() { clockOffsetMillis += 1_000; }
+    void jumpClock() {
+        clockOffsetMillis += 1_000;
+    }
 
-Instant timeOfDay() { return world.clock.instant().plusMillis(clockOffsetMillis); }
+    Instant timeOfDay() {
+        return world.clock.instant().plusMillis(clockOffsetMillis);
+    }
 
-void hangDisk(long millis) {
+    void hangDisk(long millis) {
         diskHangsUntil = world.now() + millis;
     }
 
@@ -149,24 +153,32 @@ void hangDisk(long millis) {
         return !stopping && (isReady() || isUp() && world.now() < takenForReadyUntil);
     }
 
-    boolean holds(int shard) { return replica(shard).isPresent(); }
+    boolean holds(int shard) {
+        return replica(shard).isPresent();
+    }
 
-boolean leads(int shard) { return replica(shard).filter(each -> each.role() == ReplicaStats.Role.LEADER).isPresent(); }
+    boolean leads(int shard) {
+        return replica(shard).filter(each -> each.role() == ReplicaStats.Role.LEADER).isPresent();
+    }
 
-private Optional<ReplicaStats> replica(int shard) {
-return running().log.replicas().stream().filter(each -> each.shard().number() == shard).findAny();
-}
+    private Optional<ReplicaStats> replica(int shard) {
+        return running().log.replicas().stream()
+                .filter(each -> each.shard().number() == shard)
+                .findAny();
+    }
 
-/** SUBACK barriers of this start that ended by their timer. */
-long routeTimeouts() {
-BrokerMetrics.Builder metrics = BrokerMetrics.builder();
-running().core.figures().count(metrics);
-return metrics.build().value(Metric.ROUTE_TIMEOUTS) ;
-}
+    /** SUBACK barriers of this start that ended by their timer. */
+    long routeTimeouts() {
+        BrokerMetrics.Builder metrics = BrokerMetrics.builder();
+        running().core.figures().count(metrics);
+        return metrics.build().value(Metric.ROUTE_TIMEOUTS);
+    }
 
-long reattachTimeouts() { return running().serving.metrics.reattachTimeouts.sum(); }
+    long reattachTimeouts() {
+        return running().serving.metrics.reattachTimeouts.sum();
+    }
 
-int replicas() {
+    int replicas() {
         return running().log.replicas().size();
     }
 

@@ -1,11 +1,11 @@
 package io.carillon.simulation;
 
-import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.MqttVersion;
-import java.util.stream.Stream;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A cluster of three nodes and its clients under everything at once; checks what was promised while
@@ -103,33 +103,48 @@ final class Simulation {
     }
 
     /** A ready cluster of that size, with the default connect timeout and its replicas spread. */
-static Simulation ofSize(long seed, int count) {
-Simulation simulation = new Simulation(seed, count);
-simulation.world.connectMillis = 10_000;
-simulation.found();
-simulation.nodes.forEach(simulation::boot);
-simulation.await("all nodes are ready", SETTLE_MILLIS_MAX, simulation::allReady);
-simulation.pass(count > NODES ? 2 * REST_MILLIS : 0);
-return simulation;
-}
+    static Simulation ofSize(long seed, int count) {
+        Simulation simulation = new Simulation(seed, count);
+        simulation.world.connectMillis = 10_000;
+        simulation.found();
+        simulation.nodes.forEach(simulation::boot);
+        simulation.await("all nodes are ready", SETTLE_MILLIS_MAX, simulation::allReady);
+        simulation.pass(count > NODES ? 2 * REST_MILLIS : 0);
+        return simulation;
+    }
 
-void await(String what, long millisMax, Condition condition) {
-if (!passUntil(millisMax, condition)) {
-List<String> unready = nodes.stream().filter(node -> !node.isReady()).map(node -> node + ": " + node.obstacle()).toList();
-throw new AssertionError("not within " + millisMax + " ms: " + what + "; " + unready);
-}
-}
+    void await(String what, long millisMax, Condition condition) {
+        if (!passUntil(millisMax, condition)) {
+            List<String> unready =
+                    nodes.stream()
+                            .filter(node -> !node.isReady())
+                            .map(node -> node + ": " + node.obstacle())
+                            .toList();
+            throw new AssertionError("not within " + millisMax + " ms: " + what + "; " + unready);
+        }
+    }
 
-/** An MQTT 5 client that begins to connect, and then subscribes at QoS 1. */
-SimClient connect(SimNode node, String id, boolean persistent, String... filters) {
-List<Profile.Wish> wishes = Stream.of(filters).map(filter -> new Profile.Wish(filter, QoS.AT_LEAST_ONCE, RetainHandling.NEVER)).toList();
-long expirySeconds = persistent ? Profile.LASTING : 0;
-SimClient client = new SimClient(world, ledger, new Profile(id, MqttVersion.V5, expirySeconds, Profile.NO_WILL, wishes, false));
-client.connect(node, false);
-return client;
-}
+    /** An MQTT 5 client that begins to connect, and then subscribes at QoS 1. */
+    SimClient connect(SimNode node, String id, boolean persistent, String... filters) {
+        List<Profile.Wish> wishes =
+                Stream.of(filters)
+                        .map(
+                                filter ->
+                                        new Profile.Wish(
+                                                filter, QoS.AT_LEAST_ONCE, RetainHandling.NEVER))
+                        .toList();
+        long expirySeconds = persistent ? Profile.LASTING : 0;
+        SimClient client =
+                new SimClient(
+                        world,
+                        ledger,
+                        new Profile(
+                                id, MqttVersion.V5, expirySeconds, Profile.NO_WILL, wishes, false));
+        client.connect(node, false);
+        return client;
+    }
 
-/** True if all nodes that run are ready. */
+    /** True if all nodes that run are ready. */
     boolean areUpReady() {
         return nodes.stream().filter(SimNode::isUp).allMatch(SimNode::isReady);
     }

@@ -19,9 +19,9 @@ final class World {
     final List<SimConnection> conns = new ArrayList<>();
 
     /** How long a CONNECT waits for its shard, at nodes that start from now on. */
-long connectMillis = NodeSettings.CONNECT_MILLIS;
+    long connectMillis = NodeSettings.CONNECT_MILLIS;
 
-/** Since when nothing is disturbed and all nodes serve; far in the future while that isn't. */
+    /** Since when nothing is disturbed and all nodes serve; far in the future while that isn't. */
     private long quietSince = Long.MAX_VALUE;
 
     /** Since when all nodes run, reach each other and know it; far in the future if they don't. */

@@ -59,8 +59,8 @@ final class RemoteInterest {
 
     private int repairTimeouts;
 
-/** The announcer was asked for its digest again. Its changes are applied meanwhile. */
-private boolean outdated;
+    /** The announcer was asked for its digest again. Its changes are applied meanwhile. */
+    private boolean outdated;
 
     /** Counts calls of {@link #leave}; only the last one goes on. */
     private int withdrawals;
@@ -179,7 +179,9 @@ private boolean outdated;
     }
 
     /** What is known may be old; it stays until the announcer has said more. */
-    void outdate() { outdated = true; }
+    void outdate() {
+        outdated = true;
+    }
 
     /** Looks after what got stuck, and after memory that isn't needed. */
     void tick() {
@@ -298,7 +300,7 @@ private boolean outdated;
     /** Leaves whatever was under way. */
     private void rest(Phase next) {
         phase = next;
-outdated = false;
+        outdated = false;
         repair = null;
         placed = false;
         if (bulkRead != null) {

@@ -4,6 +4,7 @@ import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the nodes, among those in reach, that this one counts on. Not on one that says that it
@@ -15,15 +16,27 @@ import java.util.Map;
 final class CountedNodes {
     private record Report(Incarnation by, long word) {}
 
+    private record Choice(View inReach, boolean isHeld, View chosen) {}
+
     /** What each said last. */
     private final Map<NodeId, Report> words = new HashMap<>();
 
     /** The starts that were counted on before. */
     private final Map<NodeId, Incarnation> known = new HashMap<>();
 
+    /** Cached, since every heartbeat asks for it; null once an input has changed. */
+    private @Nullable Choice cached;
+
     /** Another node has said its view, or 0 if it counts on nobody. */
     void said(NodeId by, Incarnation start, long word) {
-        words.put(by, new Report(start, word));
+        Report report = new Report(start, word);
+        Report before = words.put(by, report);
+        // Of a node that is counted already, only a change from or to 0 matters.
+        boolean counted =
+                start.equals(known.get(by)) && word != 0 && (before == null || before.word() != 0);
+        if (!counted && !report.equals(before)) {
+            cached = null;
+        }
     }
 
     /** True if the node's last heartbeat carried no view. */
@@ -39,10 +52,15 @@ final class CountedNodes {
      * @param isHeld whether this node has a lease that it could lose
      */
     View choose(View inReach, boolean isHeld) {
+        if (cached != null && cached.isHeld() == isHeld && cached.inReach().equals(inReach)) {
+            return cached.chosen();
+        }
         Map<NodeId, Incarnation> nodes = new HashMap<>(inReach.nodes());
         nodes.entrySet().removeIf(each -> says(each, 0));
         View all = new View(nodes, inReach.size());
         View chosen = isHeld ? withoutStarting(all) : all;
+        boolean stable = known.entrySet().containsAll(chosen.nodes().entrySet());
+        cached = stable ? new Choice(inReach, isHeld, chosen) : null;
         known.putAll(chosen.nodes());
         return chosen;
     }
@@ -55,10 +73,13 @@ final class CountedNodes {
             return all;
         }
         for (Map.Entry<NodeId, Incarnation> each : all.nodes().entrySet()) {
+            if (settled.containsKey(each.getKey()) || says(each, all.word())) {
+                continue;
+            }
             Map<NodeId, Incarnation> more = new HashMap<>(settled);
             more.put(each.getKey(), each.getValue());
             View next = new View(more, all.size());
-            if (!next.equals(before) && isSaidByOthers(next, before)) {
+            if (isSaidByOthers(next, before)) {
                 return next;
             }
         }

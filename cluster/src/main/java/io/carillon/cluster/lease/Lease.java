@@ -45,7 +45,7 @@ public final class Lease implements HeartbeatPayload, Executor {
 
     private final long startMillis;
     private final List<Runnable> waiting = new ArrayList<>();
-private final List<Runnable> outlasting = new ArrayList<>();
+    private final List<Runnable> outlasting = new ArrayList<>();
 
     /** The shortest terms in the view: a promise lasts only as long as its giver is configured. */
     private LeaseTerms relied;
@@ -54,6 +54,7 @@ private final List<Runnable> outlasting = new ArrayList<>();
     private volatile long longestTermMillis;
 
     private View view;
+    private @Nullable View reachable;
     private boolean resumed;
 
     /** What others agreed to of what was said until then does not count. */
@@ -93,23 +94,23 @@ private final List<Runnable> outlasting = new ArrayList<>();
         tick();
     }
 
-    
-
-/** True while this node may act on what it knows. Any thread. */
+    /** True while this node may act on what it knows. Any thread. */
     @AnyThread
     public boolean isHeld() {
         return nowMillis() < deadlineMillis;
     }
 
     /**
-     * True if this node counts on that start of the other one, gets its heartbeats, and nobody that it counts on has
-     * said for {@link LeaseTerms#answerMillis} that it counts on others. Also while the lease is
-     * not held: so it is just after a network has healed.
+     * True if this node counts on that start of the other one, gets its heartbeats, and nobody that
+     * it counts on has said for {@link LeaseTerms#answerMillis} that it counts on others. Also
+     * while the lease is not held: so it is just after a network has healed.
      */
     public boolean countsOn(NodeId node, Incarnation incarnation) {
         loop.assertInside();
         look();
-        return view.has(node, incarnation) && !discord.isSilent(node, terms.answerMillis(), nowMillis()) && !discord.lasts(terms.answerMillis(), nowMillis());
+        return view.has(node, incarnation)
+                && !discord.isSilent(node, terms.answerMillis(), nowMillis())
+                && !discord.lasts(terms.answerMillis(), nowMillis());
     }
 
     /**
@@ -137,16 +138,19 @@ private final List<Runnable> outlasting = new ArrayList<>();
     /**
      * Runs a task once a node that has left acts on nothing any more that was promised to it, by
      * this node or by others. It may publish for longer than it may answer subscribers, so {@link
-     * #execute} alone would be early. The task needs the agreement of the current view, but not {@link #resume}: resuming waits for departed nodes.
+     * #execute} alone would be early. The task needs the agreement of the current view, but not
+     * {@link #resume}: resuming waits for departed nodes.
      */
     public void outlast(NodeId gone, Runnable task) {
         loop.assertInside();
         look();
-        loop.schedule(owedMillis(gone), () -> {
-look();
-outlasting.add(task);
-settle();
-});
+        loop.schedule(
+                owedMillis(gone),
+                () -> {
+                    look();
+                    outlasting.add(task);
+                    settle();
+                });
     }
 
     /** Those of the view that have not agreed within the term, for people. */
@@ -221,7 +225,10 @@ settle();
     public void look() {
         loop.assertInside();
         View inReach = standing.view();
-        inReach.nodes().forEach(promises::ended);
+        if (!inReach.equals(reachable)) {
+            reachable = inReach;
+            inReach.nodes().forEach(promises::ended);
+        }
         View now = counted.choose(inReach, resumed && isHeld());
         boolean loaded = loading && inReach.isMajority() && standing.isCaughtUp();
         if (loaded) {
@@ -326,16 +333,18 @@ settle();
             deadlineMillis = Math.max(deadlineMillis, until);
         }
         if (untilMillis(relied.answerMillis()) > now) {
-runAll(outlasting);
-if (resumed) { runAll(waiting); }
-}
-}
+            runAll(outlasting);
+            if (resumed) {
+                runAll(waiting);
+            }
+        }
+    }
 
-private static void runAll(List<Runnable> tasks) {
-List<Runnable> due = List.copyOf(tasks);
-tasks.clear();
-due.forEach(Runnable::run);
-}
+    private static void runAll(List<Runnable> tasks) {
+        List<Runnable> due = List.copyOf(tasks);
+        tasks.clear();
+        due.forEach(Runnable::run);
+    }
 
     private void end() {
         resumed = false;

@@ -2,19 +2,52 @@ package io.carillon.cluster.lease;
 
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes that one node counts on, itself among them: members whose links are up and which have
  * said what is wanted there. Each by the start that it is.
- *
- * @param size how many nodes the cluster is taken to have
  */
-public record View(Map<NodeId, Incarnation> nodes, int size) {
-    public View {
-        nodes = Map.copyOf(nodes);
+public final class View {
+    private final Map<NodeId, Incarnation> nodes;
+    private final int size;
+    private final long word;
+
+    /**
+     * A view of these nodes.
+     *
+     * @param size how many nodes the cluster is taken to have
+     */
+    public View(Map<NodeId, Incarnation> nodes, int size) {
+        this.nodes = Collections.unmodifiableMap(new HashMap<>(nodes));
+        this.size = size;
+        this.word = wordOf(nodes);
+    }
+
+    public Map<NodeId, Incarnation> nodes() {
+        return nodes;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof View view
+                && word == view.word
+                && size == view.size
+                && nodes.equals(view.nodes);
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(word);
     }
 
     /** More than half of the cluster: two such views have a node in common. */
@@ -37,6 +70,10 @@ public record View(Map<NodeId, Incarnation> nodes, int size) {
 
     /** What stands for the nodes of the view towards others; never 0. */
     long word() {
+        return word;
+    }
+
+    private static long wordOf(Map<NodeId, Incarnation> nodes) {
         long word = 1;
         for (Map.Entry<NodeId, Incarnation> each : new TreeMap<>(nodes).entrySet()) {
             Incarnation start = each.getValue();

@@ -15,25 +15,25 @@ final class ViewConflicts {
     private final Map<NodeId, Long> since = new HashMap<>();
 
     /** When each node of the view last sent a heartbeat, or entered the view. */
-private final Map<NodeId, Long> heard = new HashMap<>();
+    private final Map<NodeId, Long> heard = new HashMap<>();
 
-/** Another node has said its view. */
+    /** Another node has said its view. */
     void said(NodeId by, long word, View view, long nowMillis) {
         words.put(by, word);
         if (view.names().contains(by)) {
             heard.put(by, nowMillis);
-compare(by, view, nowMillis);
+            compare(by, view, nowMillis);
         }
     }
 
     /** This node has another view from now on. */
     void changed(View view, NodeId self, long nowMillis) {
         since.keySet().retainAll(view.names());
-heard.keySet().retainAll(view.names());
+        heard.keySet().retainAll(view.names());
         for (NodeId each : view.names()) {
             if (!each.equals(self)) {
                 heard.putIfAbsent(each, nowMillis);
-compare(each, view, nowMillis);
+                compare(each, view, nowMillis);
             }
         }
     }
@@ -44,14 +44,14 @@ compare(each, view, nowMillis);
     }
 
     /**
- * True if the node has sent no heartbeat for that time. Its link may still be up: a node that
- * receives nothing goes on sending keep-alives over the connections that it has accepted.
- */
-boolean isSilent(NodeId node, long millis, long nowMillis) {
-return nowMillis - heard.getOrDefault(node, nowMillis) >= millis;
-}
+     * True if the node has sent no heartbeat for that time. Its link may still be up: a node that
+     * receives nothing goes on sending keep-alives over the connections that it has accepted.
+     */
+    boolean isSilent(NodeId node, long millis, long nowMillis) {
+        return nowMillis - heard.getOrDefault(node, nowMillis) >= millis;
+    }
 
-private void compare(NodeId by, View view, long nowMillis) {
+    private void compare(NodeId by, View view, long nowMillis) {
         Long word = words.get(by);
         if (word != null && word == view.word()) {
             since.remove(by);

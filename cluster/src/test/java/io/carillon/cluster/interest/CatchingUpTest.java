@@ -27,18 +27,18 @@ class CatchingUpTest extends ThreeNodes {
     }
 
     @Test
-void changesAreAppliedWithoutARepairWhileTheDigestIsRequested() {
-connected();
-network.latencyMillis = 750;
-a.announce(a.owner, "x", 0);
-b.run(b.interest::askAnew);
-network.run(1_600);
-assertTrue(b.isCaughtUp());
-assertAgree(a, a.owner, b);
-assertEquals(0, b.stats().repairs());
-}
+    void changesAreAppliedWithoutARepairWhileTheDigestIsRequested() {
+        connected();
+        network.latencyMillis = 750;
+        a.announce(a.owner, "x", 0);
+        b.run(b.interest::askAnew);
+        network.run(1_600);
+        assertTrue(b.isCaughtUp());
+        assertAgree(a, a.owner, b);
+        assertEquals(0, b.stats().repairs());
+    }
 
-@Test
+    @Test
     void changesThatGetLostAreFetchedAsFewStrings() {
         connected();
         many(a, a.owner, 5_000);

@@ -254,20 +254,20 @@ class LeaseTest {
     }
 
     @Test
-void aDepartedNodeIsOutlastedOnceTheViewAgreesEvenWithoutTheLease() {
-    holdAll();
-    a.counts(b);
-    b.counts(a);
-    AtomicBoolean outlasted = new AtomicBoolean();
-    a.run(() -> a.lease.outlast(c.id, () -> outlasted.set(true)));
-    pass(6_000);
-    assertFalse(outlasted.get(), "another node may still renew its lease");
-    a.beat(b);
-    assertTrue(outlasted.get());
-    assertFalse(a.lease.isHeld());
-}
+    void aDepartedNodeIsOutlastedOnceTheViewAgreesEvenWithoutTheLease() {
+        holdAll();
+        a.counts(b);
+        b.counts(a);
+        AtomicBoolean outlasted = new AtomicBoolean();
+        a.run(() -> a.lease.outlast(c.id, () -> outlasted.set(true)));
+        pass(6_000);
+        assertFalse(outlasted.get(), "another node may still renew its lease");
+        a.beat(b);
+        assertTrue(outlasted.get());
+        assertFalse(a.lease.isHeld());
+    }
 
-/** The third has another view: that is found out before the lease ends. */
+    /** The third has another view: that is found out before the lease ends. */
     @Test
     void whoIsCountedOnByAllButForAMomentIsCountedOn() {
         holdAll();
@@ -300,15 +300,15 @@ void aDepartedNodeIsOutlastedOnceTheViewAgreesEvenWithoutTheLease() {
     }
 
     @Test
-void aNodeWithoutHeartbeatsIsNotVouchedForThoughItsLinkIsUp() {
-holdAll();
-pass(2_750);
-assertTrue(countsOnC());
-pass(250);
-assertFalse(countsOnC());
-}
+    void aNodeWithoutHeartbeatsIsNotVouchedForThoughItsLinkIsUp() {
+        holdAll();
+        pass(2_750);
+        assertTrue(countsOnC());
+        pass(250);
+        assertFalse(countsOnC());
+    }
 
-private void beatsFor(long millis) {
+    private void beatsFor(long millis) {
         for (long passed = 0; passed < millis; passed += 250) {
             beatAll();
             pass(250);

@@ -67,7 +67,9 @@ final class Publishing {
         Match match = trie.match(publication.message().topic());
         CompletableFuture<ReasonCode> stored = new CompletableFuture<>();
         boolean awaited = publication.qos().acknowledged();
-        ReasonCode outcome = router.publish(publication, match, awaited ? Receipt.failingFast(stored::complete) : null);
+        ReasonCode outcome =
+                router.publish(
+                        publication, match, awaited ? Receipt.failingFast(stored::complete) : null);
         if (outcome != null || !awaited) {
             stored.complete(outcome == null ? ReasonCode.SUCCESS : outcome);
         }

@@ -74,9 +74,11 @@ final class LocalClientChannel implements ClientChannel {
     }
 
     @Override
-public boolean isOpen() { return connection.channel().isOpen(); }
+    public boolean isOpen() {
+        return connection.channel().isOpen();
+    }
 
-@Override
+    @Override
     public void leaderChanged() {
         connection.deliveryLoop().post(connection::leaderChanged);
     }

@@ -30,9 +30,11 @@ final class PendingAck implements Receipt {
     }
 
     @Override
-public boolean failsFast() { return true; }
+    public boolean failsFast() {
+        return true;
+    }
 
-int packetId() {
+    int packetId() {
         return packetId;
     }
 

@@ -107,7 +107,12 @@ public final class ClusterCore {
 
     /** Retained messages, wherever their shards are led. */
     public RetainedSource retained(Supplier<Shards> all) {
-        return new RemoteRetained(loop, all, ends.sender(), leaderships.leaderTable(), shard -> traffic().dispatcher().isShardUnavailable(shard));
+        return new RemoteRetained(
+                loop,
+                all,
+                ends.sender(),
+                leaderships.leaderTable(),
+                shard -> traffic().dispatcher().isShardUnavailable(shard));
     }
 
     /** The delivery loops, each of which lets an exactly-once message through once. Any thread. */

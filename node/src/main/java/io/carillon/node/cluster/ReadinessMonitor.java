@@ -54,9 +54,9 @@ final class ReadinessMonitor {
     private boolean letsIn;
 
     /** How much longer connections wait for this node to regain its lease. */
-private long graceMillis;
+    private long graceMillis;
 
-/** Whether all leaders have said which connections are in still. */
+    /** Whether all leaders have said which connections are in still. */
     private boolean settled;
 
     /** How many clients go at a look since this node is drained; 0 if it is not. */
@@ -153,13 +153,14 @@ private long graceMillis;
         }
         if (lease.isHeld()) {
             held.run();
-serving.ageLeaderlessShards(LOOK_MILLIS, lease.longestTermMillis() * 3 / 2);
+            serving.ageLeaderlessShards(LOOK_MILLIS, lease.longestTermMillis() * 3 / 2);
         }
         String missing = missing(obstacle);
         letsIn = !turnsAway && lease.isHeld() && (letsIn || missing == null);
-        graceMillis = letsIn ? 2 * lease.longestTermMillis() : Math.max(0, graceMillis - LOOK_MILLIS);
-boolean brief = graceMillis > 0 && !turnsAway && lease.countsOnMajority();
-serving.obstacle(letsIn || missing == null ? null : obstacle(missing, brief));
+        graceMillis =
+                letsIn ? 2 * lease.longestTermMillis() : Math.max(0, graceMillis - LOOK_MILLIS);
+        boolean brief = graceMillis > 0 && !turnsAway && lease.countsOnMajority();
+        serving.obstacle(letsIn || missing == null ? null : obstacle(missing, brief));
         if (!Objects.equals(missing, waitsFor)) {
             waitsFor = missing;
             readiness.accept(missing);
@@ -177,7 +178,9 @@ serving.obstacle(letsIn || missing == null ? null : obstacle(missing, brief));
         return new ServingGate.Obstacle(
                 missing.equals(DRAINED)
                         ? ReasonCode.USE_ANOTHER_SERVER
-                        : ReasonCode.SERVER_UNAVAILABLE, missing, brief);
+                        : ReasonCode.SERVER_UNAVAILABLE,
+                missing,
+                brief);
     }
 
     private @Nullable String missing(@Nullable String obstacle) {

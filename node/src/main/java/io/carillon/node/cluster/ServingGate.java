@@ -1,7 +1,5 @@
 package io.carillon.node.cluster;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.publish.PublishDispatcher;
@@ -9,6 +7,8 @@ import io.carillon.peers.session.ClusterSessions;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.SessionOwner;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,21 +18,25 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 final class ServingGate implements SessionOwner {
     /** Further connections are rejected instead of waiting. */
-private static final int WAITING_MAX = 1_000;
+    private static final int WAITING_MAX = 1_000;
 
-private final ClusterSessions sessions;
+    private final ClusterSessions sessions;
     private final PublishDispatcher dispatcher;
     private volatile @Nullable Obstacle obstacle =
-            new Obstacle(ReasonCode.SERVER_UNAVAILABLE, "this node has not joined its cluster yet", false);
+            new Obstacle(
+                    ReasonCode.SERVER_UNAVAILABLE,
+                    "this node has not joined its cluster yet",
+                    false);
 
-/** Guarded by this. */
-private final List<AttachRequest> waiting = new ArrayList<>();
+    /** Guarded by this. */
+    private final List<AttachRequest> waiting = new ArrayList<>();
 
-    /** The reason why nobody is let in, for clients and for people.
- *
- * @param brief whether connections wait for it to clear
- */
-record Obstacle(ReasonCode reason, String cause, boolean brief) {}
+    /**
+     * The reason why nobody is let in, for clients and for people.
+     *
+     * @param brief whether connections wait for it to clear
+     */
+    record Obstacle(ReasonCode reason, String cause, boolean brief) {}
 
     ServingGate(ClusterSessions sessions, PublishDispatcher dispatcher) {
         this.sessions = sessions;
@@ -41,13 +45,13 @@ record Obstacle(ReasonCode reason, String cause, boolean brief) {}
 
     /** Why nobody is let in; null lets them in. */
     synchronized void obstacle(@Nullable Obstacle found) {
-if (found == null || !found.brief()) {
-for (AttachRequest request : waiting) {
-// A connection that gave up must not take over the client's next one.
-decide(request, request.channel().isOpen() ? found : obstacle);
-}
-waiting.clear();
-}
+        if (found == null || !found.brief()) {
+            for (AttachRequest request : waiting) {
+                // A connection that gave up must not take over the client's next one.
+                decide(request, request.channel().isOpen() ? found : obstacle);
+            }
+            waiting.clear();
+        }
         obstacle = found;
     }
 
@@ -56,29 +60,44 @@ waiting.clear();
         return sessions.isSettled();
     }
 
-    /** Counts time in which shards could have elected leaders; see {@link PublishDispatcher#age}. */
-void ageLeaderlessShards(long millis, long failoverMillisMax) { dispatcher.age(millis, failoverMillisMax); }
+    /**
+     * Counts time in which shards could have elected leaders; see {@link PublishDispatcher#age}.
+     */
+    void ageLeaderlessShards(long millis, long failoverMillisMax) {
+        dispatcher.age(millis, failoverMillisMax);
+    }
 
-@Override
+    @Override
     public void attach(AttachRequest request) {
-        if (obstacle == null) { decide(request, null); } else { holdOrDecide(request); }
-}
+        if (obstacle == null) {
+            decide(request, null);
+        } else {
+            holdOrDecide(request);
+        }
+    }
 
-private synchronized void holdOrDecide(AttachRequest request) {
-Obstacle found = obstacle;
-if (found != null && found.brief() && waiting.size() < WAITING_MAX) { waiting.add(request); } else { decide(request, found); }
-}
+    private synchronized void holdOrDecide(AttachRequest request) {
+        Obstacle found = obstacle;
+        if (found != null && found.brief() && waiting.size() < WAITING_MAX) {
+            waiting.add(request);
+        } else {
+            decide(request, found);
+        }
+    }
 
-private void decide(AttachRequest request, @Nullable Obstacle found) {
-if (found != null) {
-request.channel().refused(found.reason(), found.cause());
+    private void decide(AttachRequest request, @Nullable Obstacle found) {
+        if (found != null) {
+            request.channel().refused(found.reason(), found.cause());
 
-} else if (dispatcher.isShardUnavailable(request.clientId())) {
-request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, "the shard of the client ID has no quorum; try again later");
-} else {
-sessions.attach(request);
-}
-}
+        } else if (dispatcher.isShardUnavailable(request.clientId())) {
+            request.channel()
+                    .refused(
+                            ReasonCode.SERVER_UNAVAILABLE,
+                            "the shard of the client ID has no quorum; try again later");
+        } else {
+            sessions.attach(request);
+        }
+    }
 
     @Override
     public void execute(String clientId, long attachment, SessionCommand command) {

@@ -1,7 +1,5 @@
 package io.carillon.peers.publish;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.carillon.cluster.NodeId;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.loop.Loop;
@@ -21,10 +19,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives pending deliveries to whoever takes them now: a shard of this node, or another node. What
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliverySender {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.publish");
-private static final long RETRY_MILLIS = 100;
+    private static final long RETRY_MILLIS = 100;
 
     /** In place of a frame's number: it is with a shard of this node. */
     private static final long HERE = -1;
@@ -63,8 +62,9 @@ private static final long RETRY_MILLIS = 100;
             Peers peers,
             ShardLeaders leaders,
             Supplier<ShardRouter> publisher,
-            long source, DeliveryBudget budget) {
-this.ways = new DeliveryStreams(budget);
+            long source,
+            DeliveryBudget budget) {
+        this.ways = new DeliveryStreams(budget);
         this.loop = loop;
         this.shards = shards;
         this.peers = peers;
@@ -76,8 +76,6 @@ this.ways = new DeliveryStreams(budget);
         }
         leaders.listen(this::leaderChanged);
     }
-
-    
 
     /** What was sent again since it had not been taken. Any thread. */
     long sentAgain() {
@@ -106,35 +104,42 @@ this.ways = new DeliveryStreams(budget);
     }
 
     private static void enqueue(PendingDelivery delivery) {
-DeliveryStream stream = delivery.stream();
-if (stream.rejects(delivery.failsFast())) {
-delivery.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
-return;
-}
-stream.add(delivery);
-if (stream.isUnavailable()) { delivery.releaseSubscribers(); }
-}
+        DeliveryStream stream = delivery.stream();
+        if (stream.rejects(delivery.failsFast())) {
+            delivery.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+            return;
+        }
+        stream.add(delivery);
+        if (stream.isUnavailable()) {
+            delivery.releaseSubscribers();
+        }
+    }
 
-/** See {@link PublishDispatcher#age}. */
-void age(long millis, long failoverMillisMax) {
-for (DeliveryStream stream : ways.toShards()) {
-if (stream.age(millis, failoverMillisMax)) {
-LOG.warn("shard {} has had no leader for {} ms: rejecting connections and messages that need it; restore a quorum of its replicas", stream.shard(), failoverMillisMax);
-rejectBacklog(stream);
-}
-}
-}
+    /** See {@link PublishDispatcher#age}. */
+    void age(long millis, long failoverMillisMax) {
+        for (DeliveryStream stream : ways.toShards()) {
+            if (stream.age(millis, failoverMillisMax)) {
+                LOG.warn(
+                        "shard {} has had no leader for {} ms: rejecting connections and messages that need it; restore a quorum of its replicas",
+                        stream.shard(),
+                        failoverMillisMax);
+                rejectBacklog(stream);
+            }
+        }
+    }
 
-private static void rejectBacklog(DeliveryStream stream) {
-List<PendingDelivery> backlog = stream.unanswered();
-stream.dropFailingFast();
-for (PendingDelivery delivery : backlog) {
-delivery.releaseSubscribers();
-if (delivery.failsFast()) { delivery.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR); }
-}
-}
+    private static void rejectBacklog(DeliveryStream stream) {
+        List<PendingDelivery> backlog = stream.unanswered();
+        stream.dropFailingFast();
+        for (PendingDelivery delivery : backlog) {
+            delivery.releaseSubscribers();
+            if (delivery.failsFast()) {
+                delivery.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+            }
+        }
+    }
 
-private void place(PendingDelivery delivery, NodeId taker, List<OutgoingPublish> frames) {
+    private void place(PendingDelivery delivery, NodeId taker, List<OutgoingPublish> frames) {
         if (taker.equals(peers.self())) {
             giveHere(delivery);
         } else {
@@ -230,13 +235,13 @@ private void place(PendingDelivery delivery, NodeId taker, List<OutgoingPublish>
         }
     }
 
-    
-
     private void leaderChanged(int shard, @Nullable NodeId leader) {
         DeliveryStream stream = ways.toShard(shard);
         boolean wasHere = peers.self().equals(stream.leader());
-        if (leader != null && stream.isUnavailable()) { LOG.info("shard {} is available again, led by {}", shard, leader); }
-stream.leader(leader);
+        if (leader != null && stream.isUnavailable()) {
+            LOG.info("shard {} is available again, led by {}", shard, leader);
+        }
+        stream.leader(leader);
         if (wasHere) { // what the shard's loop has still to refuse comes back first
             stream.hold();
             shards.runAfterQueued(shard, () -> loop.execute(() -> released(stream)));

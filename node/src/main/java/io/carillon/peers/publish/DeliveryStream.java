@@ -12,20 +12,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeliveryStream {
     /** The state of the receiver. */
-enum State {
-AVAILABLE,
-/** The shard has no leader, and is expected to elect one. */
-FAILING_OVER,
-/** The shard has had no leader for longer than a failover takes. */
-UNAVAILABLE
-}
+    enum State {
+        AVAILABLE,
+        /** The shard has no leader, and is expected to elect one. */
+        FAILING_OVER,
+        /** The shard has had no leader for longer than a failover takes. */
+        UNAVAILABLE
+    }
 
-private final int shard;
-private final DeliveryBudget budget;
+    private final int shard;
+    private final DeliveryBudget budget;
 
-private volatile State state;
-private long leaderlessMillis;
-private long bytes;
+    private volatile State state;
+    private long leaderlessMillis;
+    private long bytes;
 
     private @Nullable NodeId leader;
     private int holds;
@@ -41,8 +41,8 @@ private long bytes;
      * @param leader who takes pending deliveries now
      */
     DeliveryStream(int shard, @Nullable NodeId leader, DeliveryBudget budget) {
-this.budget = budget;
-this.state = leader == null ? State.FAILING_OVER : State.AVAILABLE;
+        this.budget = budget;
+        this.state = leader == null ? State.FAILING_OVER : State.AVAILABLE;
         this.shard = shard;
         this.leader = leader;
     }
@@ -63,54 +63,64 @@ this.state = leader == null ? State.FAILING_OVER : State.AVAILABLE;
 
     void leader(@Nullable NodeId next) {
         leader = next;
-refused = false;
-if (next != null) {
-leaderlessMillis = 0;
-enter(State.AVAILABLE);
-} else if (state == State.AVAILABLE) {
-enter(State.FAILING_OVER);
-}
-}
+        refused = false;
+        if (next != null) {
+            leaderlessMillis = 0;
+            enter(State.AVAILABLE);
+        } else if (state == State.AVAILABLE) {
+            enter(State.FAILING_OVER);
+        }
+    }
 
-/** Any thread. */
-boolean isUnavailable() { return state == State.UNAVAILABLE; }
+    /** Any thread. */
+    boolean isUnavailable() {
+        return state == State.UNAVAILABLE;
+    }
 
-/** Whether a new delivery is rejected; see {@link io.carillon.shard.api.Receipt#failsFast}. */
-boolean rejects(boolean failsFast) { return isUnavailable() && (failsFast || !budget.admits(bytes)); }
+    /** Whether a new delivery is rejected; see {@link io.carillon.shard.api.Receipt#failsFast}. */
+    boolean rejects(boolean failsFast) {
+        return isUnavailable() && (failsFast || !budget.admits(bytes));
+    }
 
-/** Counts time without a leader; true if that has just made the shard unavailable. */
-boolean age(long millis, long failoverMillisMax) {
-if (state != State.FAILING_OVER) { return false; }
-leaderlessMillis += millis;
-if (leaderlessMillis > failoverMillisMax) { enter(State.UNAVAILABLE); }
-return isUnavailable();
-}
+    /** Counts time without a leader; true if that has just made the shard unavailable. */
+    boolean age(long millis, long failoverMillisMax) {
+        if (state != State.FAILING_OVER) {
+            return false;
+        }
+        leaderlessMillis += millis;
+        if (leaderlessMillis > failoverMillisMax) {
+            enter(State.UNAVAILABLE);
+        }
+        return isUnavailable();
+    }
 
-/**
- * Removes the deliveries that fail fast, without leaving a gap. Those that were never sent are
- * renumbered; one that was sent stays if an earlier one does, as the shard may know its number.
- */
-void dropFailingFast() {
-List<PendingDelivery> unsent = new ArrayList<>();
-while (newest != null && !newest.wasGiven()) {
-unsent.add(newest);
-remove(newest);
-lastNumber--;
-}
-while (oldest != null && oldest.failsFast()) { remove(oldest); }
-unsent.reversed().stream().filter(each -> !each.failsFast()).forEach(this::add);
-}
+    /**
+     * Removes the deliveries that fail fast, without leaving a gap. Those that were never sent are
+     * renumbered; one that was sent stays if an earlier one does, as the shard may know its number.
+     */
+    void dropFailingFast() {
+        List<PendingDelivery> unsent = new ArrayList<>();
+        while (newest != null && !newest.wasGiven()) {
+            unsent.add(newest);
+            remove(newest);
+            lastNumber--;
+        }
+        while (oldest != null && oldest.failsFast()) {
+            remove(oldest);
+        }
+        unsent.reversed().stream().filter(each -> !each.failsFast()).forEach(this::add);
+    }
 
-private void enter(State next) {
-budget.add(state, -bytes);
-budget.add(next, bytes);
-state = next;
-}
+    private void enter(State next) {
+        budget.add(state, -bytes);
+        budget.add(next, bytes);
+        state = next;
+    }
 
-private void count(long change) {
-bytes += change;
-budget.add(state, change);
-}
+    private void count(long change) {
+        bytes += change;
+        budget.add(state, change);
+    }
 
     /** Gives nothing until as many calls of {@link #release}. */
     void hold() {
@@ -137,7 +147,7 @@ budget.add(state, change);
 
     void add(PendingDelivery delivery) {
         delivery.number(++lastNumber);
-count(delivery.bytes());
+        count(delivery.bytes());
         delivery.previous = newest;
         if (newest == null) {
             oldest = delivery;
@@ -166,7 +176,7 @@ count(delivery.bytes());
         }
         delivery.previous = null;
         delivery.next = null;
-count(-delivery.bytes());
+        count(-delivery.bytes());
         return true;
     }
 

@@ -19,11 +19,15 @@ final class DeliveryStreams {
 
     private final DeliveryBudget budget;
 
-DeliveryStreams(DeliveryBudget budget) { this.budget = budget; }
+    DeliveryStreams(DeliveryBudget budget) {
+        this.budget = budget;
+    }
 
-List<DeliveryStream> toShards() { return toShards; }
+    List<DeliveryStream> toShards() {
+        return toShards;
+    }
 
-void addShard(@Nullable NodeId leader) {
+    void addShard(@Nullable NodeId leader) {
         toShards.add(new DeliveryStream(toShards.size(), leader, budget));
     }
 

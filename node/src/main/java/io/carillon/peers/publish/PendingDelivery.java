@@ -28,7 +28,7 @@ final class PendingDelivery {
     private long frame;
 
     private boolean given;
-private boolean done;
+    private boolean done;
 
     // Its neighbours in its stream, while it is not answered.
     @Nullable PendingDelivery previous;
@@ -114,17 +114,25 @@ private boolean done;
         return share;
     }
 
-    boolean wasGiven() { return given; }
+    boolean wasGiven() {
+        return given;
+    }
 
-boolean failsFast() { return share != null && share.failsFast(); }
+    boolean failsFast() {
+        return share != null && share.failsFast();
+    }
 
-/** Its shard is unavailable, so SUBACKs must not wait for it to be retained. */
-void releaseSubscribers() {
-if (share instanceof PendingRetained.Counted counted) { counted.release(); }
-}
+    /** Its shard is unavailable, so SUBACKs must not wait for it to be retained. */
+    void releaseSubscribers() {
+        if (share instanceof PendingRetained.Counted counted) {
+            counted.release();
+        }
+    }
 
-/** Only the first outcome counts: a rejected delivery may stay in its stream. */
-void done(ReasonCode outcome) { if (share != null && !done) { done = true;
+    /** Only the first outcome counts: a rejected delivery may stay in its stream. */
+    void done(ReasonCode outcome) {
+        if (share != null && !done) {
+            done = true;
             share.done(outcome);
         }
     }

@@ -1,8 +1,8 @@
 package io.carillon.peers.publish;
 
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.cluster.interest.InFlightWork;
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.shard.api.Receipt;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,25 +37,38 @@ final class PendingRetained implements InFlightWork {
     /** Counts a message until it is answered; to be called before it is matched. */
     Receipt count(Receipt receipt) {
         return new Counted(open(), receipt);
-}
+    }
 
-/** The receipt of a counted message. On the cluster loop. */
-final class Counted implements Receipt {
-private final Span span;
-private final Receipt receipt;
-private boolean released;
+    /** The receipt of a counted message. On the cluster loop. */
+    final class Counted implements Receipt {
+        private final Span span;
+        private final Receipt receipt;
+        private boolean released;
 
-private Counted(Span span, Receipt receipt) { this.span = span; this.receipt = receipt; }
+        private Counted(Span span, Receipt receipt) {
+            this.span = span;
+            this.receipt = receipt;
+        }
 
-/** SUBACKs no longer wait for the message. */
-void release() {
-if (!released) { released = true; answered(span); }
-}
+        /** SUBACKs no longer wait for the message. */
+        void release() {
+            if (!released) {
+                released = true;
+                answered(span);
+            }
+        }
 
-@Override public void done(ReasonCode outcome) { release(); receipt.done(outcome); }
+        @Override
+        public void done(ReasonCode outcome) {
+            release();
+            receipt.done(outcome);
+        }
 
-@Override public boolean failsFast() { return receipt.failsFast(); }
-}
+        @Override
+        public boolean failsFast() {
+            return receipt.failsFast();
+        }
+    }
 
     private synchronized Span open() {
         Span span = spans.getLast();

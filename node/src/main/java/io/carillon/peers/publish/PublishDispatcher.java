@@ -1,12 +1,12 @@
 package io.carillon.peers.publish;
 
-import io.carillon.mqtt.packet.QoS;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.interest.InFlightWork;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.PeerMessage.AllStored;
@@ -56,7 +56,7 @@ public final class PublishDispatcher implements ShardDelivery {
     private final LocalSharedMembers here;
     private final Settings settings;
     private final DeliveryBudget budget;
-private final DeliverySender sender;
+    private final DeliverySender sender;
     private final PendingRetained retained = new PendingRetained();
     private final LongAdder dropped = new LongAdder();
 
@@ -96,29 +96,34 @@ private final DeliverySender sender;
         this.here = here;
         this.settings = settings;
         this.budget = new DeliveryBudget(settings.congestedBytes(), settings.bytesMax());
-this.sender =
-                new DeliverySender(loop, shards, peers, leaders, publisher, settings.source(), budget);
+        this.sender =
+                new DeliverySender(
+                        loop, shards, peers, leaders, publisher, settings.source(), budget);
     }
 
     /** True while so much is unanswered that publishers should pause. Any thread. */
     public boolean congested() {
         return budget.congested();
-}
+    }
 
-/**
- * Counts time against the shards without a leader. One that exceeds the limit is unavailable
- * until it has a leader again: what needs it is rejected.
- */
-public void age(long millis, long failoverMillisMax) {
-loop.assertInside();
-sender.age(millis, failoverMillisMax);
-}
+    /**
+     * Counts time against the shards without a leader. One that exceeds the limit is unavailable
+     * until it has a leader again: what needs it is rejected.
+     */
+    public void age(long millis, long failoverMillisMax) {
+        loop.assertInside();
+        sender.age(millis, failoverMillisMax);
+    }
 
-/** See {@link #age}. Any thread. */
-public boolean isShardUnavailable(int shard) { return toShard(shard).isUnavailable(); }
+    /** See {@link #age}. Any thread. */
+    public boolean isShardUnavailable(int shard) {
+        return toShard(shard).isUnavailable();
+    }
 
-/** The same for the shard of a client ID. */
-public boolean isShardUnavailable(String clientId) { return isShardUnavailable(shards.number(clientId)); }
+    /** The same for the shard of a client ID. */
+    public boolean isShardUnavailable(String clientId) {
+        return isShardUnavailable(shards.number(clientId));
+    }
 
     /** Bytes of what is not answered yet. Any thread. */
     public long unansweredBytes() {
@@ -199,10 +204,10 @@ public boolean isShardUnavailable(String clientId) { return isShardUnavailable(s
             return;
         }
         if (whole != null && isRejectedWhole(publication, match, whole)) {
-whole.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
-return;
-}
-PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
+            whole.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+            return;
+        }
+        PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
         List<OutgoingPublish> frames = new ArrayList<>(1);
         for (LoopTargets each : match) {
             DeliveryStream stream = stream(each, match);
@@ -224,23 +229,27 @@ PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
     }
 
     /**
- * A client's QoS 2 message goes to no shard if one rejects it, or each retry would be a
- * duplicate. Other messages still reach the available shards.
- */
-private boolean isRejectedWhole(Publication publication, LoopTargets[] match, Receipt whole) {
-if (publication.qos() != QoS.EXACTLY_ONCE || publication.attachment() == 0) { return false; }
-for (LoopTargets each : match) {
-DeliveryStream stream = stream(each, match);
-if (stream != null && stream.rejects(whole.failsFast())) { return true; }
-}
-return publication.retain() && retainingStream(publication).rejects(whole.failsFast());
-}
+     * A client's QoS 2 message goes to no shard if one rejects it, or each retry would be a
+     * duplicate. Other messages still reach the available shards.
+     */
+    private boolean isRejectedWhole(Publication publication, LoopTargets[] match, Receipt whole) {
+        if (publication.qos() != QoS.EXACTLY_ONCE || publication.attachment() == 0) {
+            return false;
+        }
+        for (LoopTargets each : match) {
+            DeliveryStream stream = stream(each, match);
+            if (stream != null && stream.rejects(whole.failsFast())) {
+                return true;
+            }
+        }
+        return publication.retain() && retainingStream(publication).rejects(whole.failsFast());
+    }
 
-private DeliveryStream retainingStream(Publication publication) {
-return toShard(shards.number(publication.message().topic().name()));
-}
+    private DeliveryStream retainingStream(Publication publication) {
+        return toShard(shards.number(publication.message().topic().name()));
+    }
 
-/** To where it was chosen to go. Transient sessions are gone with the start of their node. */
+    /** To where it was chosen to go. Transient sessions are gone with the start of their node. */
     private void give(
             Publication publication,
             SharedSelection.One one,

@@ -1,6 +1,5 @@
 package io.carillon.peers.retained;
 
-import java.util.function.IntPredicate;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
@@ -18,6 +17,7 @@ import io.carillon.shard.api.RetainedSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +38,7 @@ public final class RemoteRetained implements RetainedSource {
     private final Supplier<Shards> shards;
     private final Peers peers;
     private final ShardLeaders leaders;
-private final IntPredicate unavailable;
+    private final IntPredicate unavailable;
 
     /** A look-up that waits for its page. */
     private record Reading(RetainedQuery query, Consumer<RetainedPage> sink, int tries) {
@@ -52,12 +52,17 @@ private final IntPredicate unavailable;
      * @param shards of this node; asked for when there is something to read
      * @param unavailable true of a shard that is not worth waiting for
      */
-    public RemoteRetained(Loop loop, Supplier<Shards> shards, Peers peers, ShardLeaders leaders, IntPredicate unavailable) {
+    public RemoteRetained(
+            Loop loop,
+            Supplier<Shards> shards,
+            Peers peers,
+            ShardLeaders leaders,
+            IntPredicate unavailable) {
         this.loop = loop;
         this.shards = shards;
         this.peers = peers;
         this.leaders = leaders;
-this.unavailable = unavailable;
+        this.unavailable = unavailable;
     }
 
     @Override

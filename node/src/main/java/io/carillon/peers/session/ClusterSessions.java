@@ -26,7 +26,7 @@ public final class ClusterSessions implements SessionOwner {
     private static final int TASKS_MAX = 10_000;
 
     private final Peers peers;
-private final Shards shards;
+    private final Shards shards;
     private final Loop loop;
     private final LocalClients localClients;
     private final RemoteClients remoteClients;
@@ -50,7 +50,7 @@ private final Shards shards;
             long connectMillis,
             long firstNumber) {
         this.peers = peers;
-this.shards = shards;
+        this.shards = shards;
         this.loop = loop;
         this.localClients =
                 new LocalClients(peers, leaders, shards, loop, connectMillis, firstNumber);
@@ -101,8 +101,8 @@ this.shards = shards;
         return () -> {
             remoteClients.gone(node, lost);
             if (!peers.mayServe(node)) { // one that has rejoined must answer
-reattachRounds.left(node);
-}
+                reattachRounds.left(node);
+            }
         };
     }
 

@@ -91,9 +91,9 @@ final class ReattachAudit {
             return;
         }
         // A retry keeps its number, so that a response slower than the retries still counts.
-Asked before = open.getOrDefault(shard, Asked.NOBODY);
-long call = leader.equals(before.leader()) ? before.call() : localClients.newNumber();
-AuditRequest question = new AuditRequest(call, shard);
+        Asked before = open.getOrDefault(shard, Asked.NOBODY);
+        long call = leader.equals(before.leader()) ? before.call() : localClients.newNumber();
+        AuditRequest question = new AuditRequest(call, shard);
         open.put(shard, new Asked(leader, question.call(), 0));
         if (leader.equals(peers.self())) {
             received(leader, question);

@@ -40,6 +40,8 @@ public interface ClientChannel {
      */
     default void leaderChanged() {}
 
-/** False if the connection is known to be closed. Any thread. */
-default boolean isOpen() { return true; }
+    /** False if the connection is known to be closed. Any thread. */
+    default boolean isOpen() {
+        return true;
+    }
 }

@@ -1,8 +1,8 @@
 package io.carillon.shard.api;
 
-import java.util.function.Consumer;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.Inbound;
+import java.util.function.Consumer;
 
 /**
  * Told once when a publication is stored everywhere it must be, or why it is not. Called on any
@@ -32,19 +32,27 @@ public interface Receipt {
         return true;
     }
 
-/**
- * True if an error reaches a publisher that can retry, so the message is rejected rather than
- * queued for an unavailable shard. Not so for wills, messages that were acknowledged before, and
- * QoS 2 of persistent sessions, where a retry would be a duplicate.
- */
-default boolean failsFast() { return false; }
+    /**
+     * True if an error reaches a publisher that can retry, so the message is rejected rather than
+     * queued for an unavailable shard. Not so for wills, messages that were acknowledged before,
+     * and QoS 2 of persistent sessions, where a retry would be a duplicate.
+     */
+    default boolean failsFast() {
+        return false;
+    }
 
-/** A receipt that {@link #failsFast}. */
-static Receipt failingFast(Consumer<ReasonCode> whenDone) {
-return new Receipt() {
-@Override public void done(ReasonCode outcome) { whenDone.accept(outcome); }
+    /** A receipt that {@link #failsFast}. */
+    static Receipt failingFast(Consumer<ReasonCode> whenDone) {
+        return new Receipt() {
+            @Override
+            public void done(ReasonCode outcome) {
+                whenDone.accept(outcome);
+            }
 
-@Override public boolean failsFast() { return true; }
-};
-}
+            @Override
+            public boolean failsFast() {
+                return true;
+            }
+        };
+    }
 }

@@ -22,9 +22,9 @@ public final class ShardMetrics {
     public final LongAdder refused = new LongAdder();
 
     /** Leaderships that stopped waiting for a node to report its connections. */
-public final LongAdder reattachTimeouts = new LongAdder();
+    public final LongAdder reattachTimeouts = new LongAdder();
 
-/** Durable sessions, connected or not. */
+    /** Durable sessions, connected or not. */
     public final AtomicLong sessions = new AtomicLong();
 
     /** What these take of the memory, as they are counted for their limits. */

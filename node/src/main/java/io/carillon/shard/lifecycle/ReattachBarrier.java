@@ -1,7 +1,5 @@
 package io.carillon.shard.lifecycle;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.state.ShardContext;
@@ -10,6 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds back who asks to be let in until all nodes have announced the connections that former
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 public final class ReattachBarrier {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
-private final ShardContext shard;
+    private final ShardContext shard;
     private final Consumer<AttachRequest> admission;
     private final Consumer<Boolean> answered;
     private final List<AttachRequest> waiting = new ArrayList<>();
@@ -48,15 +48,17 @@ private final ShardContext shard;
         shard.routeAnnouncer()
                 .awaitReattach(shard.number(), () -> shard.later(() -> answered(call)));
         shard.schedule(TakeoverBarrier.millisMax(shard), () -> timeOut(call));
-}
+    }
 
-private void timeOut(int call) {
-if (call == calls && !over) {
-shard.metrics().reattachTimeouts.increment();
-LOG.warn("shard {}: a node has not reported its connections in time; accepting new ones without it. Check for an overloaded or unreachable node", shard.number());
-finish(call);
-}
-}
+    private void timeOut(int call) {
+        if (call == calls && !over) {
+            shard.metrics().reattachTimeouts.increment();
+            LOG.warn(
+                    "shard {}: a node has not reported its connections in time; accepting new ones without it. Check for an overloaded or unreachable node",
+                    shard.number());
+            finish(call);
+        }
+    }
 
     private void answered(int call) {
         if (call == calls) {

@@ -64,7 +64,7 @@ final class PublishDispatcherTest {
     private static final long BYTES_MAX = 4_000;
     private static final long RETRY_MILLIS = 100;
     private static final ReasonCode REJECTED = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
-private static final String GROUP = "$share/g/t";
+    private static final String GROUP = "$share/g/t";
 
     private final ManualClock clock = new ManualClock(1_000_000);
     private final ManualLoop loop = new ManualLoop("link-0", clock);
@@ -315,75 +315,79 @@ private static final String GROUP = "$share/g/t";
     }
 
     @Test
-void aFailoverRejectsNothingAndPausesPublishersOnlyBeyondItsReserve() {
-    publishFailingFast("x".repeat(2_500));
-    assertFalse(dispatcher.congested());
-    publishFailingFast("x".repeat(500));
-    assertTrue(dispatcher.congested());
-    age(5_000);
-    lead(B);
-    lead(null);
-    age(5_000);
-    assertEquals(List.of(), outcomes);
-}
+    void aFailoverRejectsNothingAndPausesPublishersOnlyBeyondItsReserve() {
+        publishFailingFast("x".repeat(2_500));
+        assertFalse(dispatcher.congested());
+        publishFailingFast("x".repeat(500));
+        assertTrue(dispatcher.congested());
+        age(5_000);
+        lead(B);
+        lead(null);
+        age(5_000);
+        assertEquals(List.of(), outcomes);
+    }
 
-@Test
-void anUnavailableShardRejectsItsBacklogAndNewMessagesOnly() {
-    publishFailingFast("x".repeat(3_500));
-    age(8_000);
-    publishFailingFast("late");
-    assertEquals(List.of(REJECTED, REJECTED), outcomes);
-    assertEquals(0, dispatcher.unansweredBytes());
-    wantAt(B);
-    publish(QoS.AT_LEAST_ONCE, "other", false, Receipt.failingFast(outcomes::add));
-    lead(C);
-    publishFailingFast("back");
-    assertEquals(List.of("1:other", "1:back"), sent());
-}
+    @Test
+    void anUnavailableShardRejectsItsBacklogAndNewMessagesOnly() {
+        publishFailingFast("x".repeat(3_500));
+        age(8_000);
+        publishFailingFast("late");
+        assertEquals(List.of(REJECTED, REJECTED), outcomes);
+        assertEquals(0, dispatcher.unansweredBytes());
+        wantAt(B);
+        publish(QoS.AT_LEAST_ONCE, "other", false, Receipt.failingFast(outcomes::add));
+        lead(C);
+        publishFailingFast("back");
+        assertEquals(List.of("1:other", "1:back"), sent());
+    }
 
-@Test
-void messagesThatCannotBeRetriedOutliveAnOutageWithoutGaps() {
-    lead(B);
-    publishFailingFast("dropped");
-    publish(QoS.AT_LEAST_ONCE, "will");
-    publishFailingFast("in doubt");
-    peers.take();
-    lead(null);
-    publishFailingFast("unsent");
-    publish(QoS.AT_LEAST_ONCE, "next will");
-    age(8_000);
-    lead(C);
-    List<Publishing> again = peers.take();
-    assertEquals(List.of("2:will", "3:in doubt", "4:next will"), again.stream().map(PublishDispatcherTest::text).toList());
-    again.forEach(each -> answer(each, ReasonCode.SUCCESS));
-    assertEquals(List.of(REJECTED, REJECTED, REJECTED, ReasonCode.SUCCESS, ReasonCode.SUCCESS), outcomes);
-    assertEquals(0, dispatcher.unansweredBytes());
-}
+    @Test
+    void messagesThatCannotBeRetriedOutliveAnOutageWithoutGaps() {
+        lead(B);
+        publishFailingFast("dropped");
+        publish(QoS.AT_LEAST_ONCE, "will");
+        publishFailingFast("in doubt");
+        peers.take();
+        lead(null);
+        publishFailingFast("unsent");
+        publish(QoS.AT_LEAST_ONCE, "next will");
+        age(8_000);
+        lead(C);
+        List<Publishing> again = peers.take();
+        assertEquals(
+                List.of("2:will", "3:in doubt", "4:next will"),
+                again.stream().map(PublishDispatcherTest::text).toList());
+        again.forEach(each -> answer(each, ReasonCode.SUCCESS));
+        assertEquals(
+                List.of(REJECTED, REJECTED, REJECTED, ReasonCode.SUCCESS, ReasonCode.SUCCESS),
+                outcomes);
+        assertEquals(0, dispatcher.unansweredBytes());
+    }
 
-@Test
-void theBacklogOfAnUnavailableShardIsBoundedAndDelaysNoOtherClient() {
-    publish(QoS.AT_LEAST_ONCE, "before");
-    age(8_000);
-    publish(QoS.AT_LEAST_ONCE, "x".repeat(3_200));
-    assertEquals(List.of(), outcomes);
-    publish(QoS.AT_LEAST_ONCE, "too much");
-    assertEquals(List.of(REJECTED), outcomes);
-    assertFalse(dispatcher.congested());
-    AtomicBoolean subscribed = new AtomicBoolean();
-    dispatcher.retainedUnderWay().whenDone(() -> subscribed.set(true));
-    assertTrue(subscribed.get());
-}
+    @Test
+    void theBacklogOfAnUnavailableShardIsBoundedAndDelaysNoOtherClient() {
+        publish(QoS.AT_LEAST_ONCE, "before");
+        age(8_000);
+        publish(QoS.AT_LEAST_ONCE, "x".repeat(3_200));
+        assertEquals(List.of(), outcomes);
+        publish(QoS.AT_LEAST_ONCE, "too much");
+        assertEquals(List.of(REJECTED), outcomes);
+        assertFalse(dispatcher.congested());
+        AtomicBoolean subscribed = new AtomicBoolean();
+        dispatcher.retainedUnderWay().whenDone(() -> subscribed.set(true));
+        assertTrue(subscribed.get());
+    }
 
-private void publishFailingFast(String payload) {
-    publish(QoS.AT_LEAST_ONCE, payload, true, Receipt.failingFast(outcomes::add));
-}
+    private void publishFailingFast(String payload) {
+        publish(QoS.AT_LEAST_ONCE, payload, true, Receipt.failingFast(outcomes::add));
+    }
 
-private void age(long millis) {
-    loop.execute(() -> dispatcher.age(millis, 7_500));
-    loop.runUntilIdle();
-}
+    private void age(long millis) {
+        loop.execute(() -> dispatcher.age(millis, 7_500));
+        loop.runUntilIdle();
+    }
 
-@Test
+    @Test
     void aFullLinkIsTriedAgain() {
         lead(B);
         peers.full = true;

@@ -138,7 +138,8 @@ class RemoteRetainedTest {
 
     @Test
     void whatIsNotLedHereYetIsLookedUpAgain() {
-        RemoteRetained retained = new RemoteRetained(cluster, () -> shards, alone, alone, _ -> false);
+        RemoteRetained retained =
+                new RemoteRetained(cluster, () -> shards, alone, alone, _ -> false);
         List<RetainedPage> pages = new ArrayList<>();
         retained.read(retained.retained(TopicFilter.of("a/b")), pages::add);
         run();

@@ -13,7 +13,9 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.node.cluster.messaging.RouteProtocol;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,6 +28,10 @@ final class TrustedPeers implements PeerStatus {
     private final RouteProtocol wants;
     private final Runnable doubt;
     private final Map<NodeId, Incarnation> up = new HashMap<>();
+
+    // Cached, since every heartbeat asks for it.
+    private List<Peer> viewed = List.of();
+    private View view = new View(Map.of(), 0);
 
     /**
      * @param doubt run when others may have given this node up
@@ -46,13 +52,15 @@ final class TrustedPeers implements PeerStatus {
 
     @Override
     public View view() {
-        Map<NodeId, Incarnation> nodes = new HashMap<>();
-        for (Peer each : members.present()) {
-            if (each.node().equals(members.self()) || isMet(each)) {
-                nodes.put(each.node(), each.incarnation());
-            }
+        List<Peer> trusted = new ArrayList<>(members.present());
+        trusted.removeIf(each -> !each.node().equals(members.self()) && !isMet(each));
+        if (!trusted.equals(viewed) || view.size() != members.size()) {
+            Map<NodeId, Incarnation> nodes = new HashMap<>();
+            trusted.forEach(each -> nodes.put(each.node(), each.incarnation()));
+            viewed = trusted;
+            view = new View(nodes, members.size());
         }
-        return new View(nodes, members.size());
+        return view;
     }
 
     private boolean isMet(Peer peer) {
