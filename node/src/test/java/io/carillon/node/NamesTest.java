@@ -51,6 +51,8 @@ final class NamesTest {
                                     // Exceptions of Java that have no message.
                                     "io.carillon.api.cli.connect.Token",
                                     "io.carillon.net.listen.tls.TlsOutcome",
+                                    // Names a slow task in the log, as a stack trace would.
+                                    "io.carillon.loop.NamedTask",
                                     // Looks up the signal classes of the JDK.
                                     "io.carillon.node.ReloadSignal",
                                     // Hazelcast's configuration names a class of Hazelcast's.
