@@ -21,7 +21,8 @@ public final class TlsManagers {
         KeyStore store = empty();
         store.setKeyEntry(
                 "identity", identity.key(), password, identity.chain().toArray(Certificate[]::new));
-        KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
+        // PKIX would decrypt the key with PBKDF2 in every handshake; SunX509 does it once.
+        KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
         factory.init(store, password);
         return factory.getKeyManagers();
     }
