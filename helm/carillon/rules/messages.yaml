@@ -72,5 +72,15 @@ groups:
           severity: warning
         annotations:
           summary: "Messages do not reach the target of sink {{ $labels.sink }}"
-          description: "{{ $value | humanize }} were refused for good, or dropped at a full queue, in ten minutes."
-          runbook: "carillonctl sink show tells which. The log, and the topic of sinks.NAME.deadLetters, have the target's reason."
+          description: "{{ $value | humanize }} were rejected, or dropped at a full queue, in ten minutes."
+          runbook: "carillonctl sink show tells which. carillonctl sink dead-letters list shows the target's reasons."
+
+      - alert: CarillonSinkHasDeadLetters
+        expr: sum by (job, sink) (carillon_sink_dead_letter_queue_messages) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The dead-letter queue of sink {{ $labels.sink }} is not empty"
+          description: "It holds {{ $value | humanize }} messages. When it is full, the sink stops or drops rejected messages (whenFull)."
+          runbook: "carillonctl sink dead-letters list shows the reasons. Fix the cause and replay the messages, or purge them."

@@ -3,6 +3,7 @@
 import { caller, canLogOut, logIn, logOut, may } from './api.js';
 import { client } from './pages/client.js';
 import { clients } from './pages/clients.js';
+import { deadLetters } from './pages/dead-letters.js';
 import { explain } from './pages/explain.js';
 import { login } from './pages/login.js';
 import { overview } from './pages/overview.js';
@@ -29,6 +30,7 @@ const PAGES = [
   { path: 'explain', title: 'Explain', open: explain },
   { path: 'trace', title: 'Trace', open: trace, needs: 'DiagnosisService/Trace' },
   { path: 'sinks', title: 'Sinks and bridges', open: sinks },
+  { path: 'dead-letters', title: 'Dead letters', open: deadLetters, below: 'sinks' },
 ];
 
 const THEME = 'carillon.theme';

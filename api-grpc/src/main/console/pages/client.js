@@ -65,7 +65,11 @@ export function client(view) {
 
 /** @param {Client | undefined} found */
 const state = (found) =>
-  found?.connection ? badge('good', 'connected') : badge('quiet', found ? 'away' : 'not connected, no session');
+  found?.internal
+    ? badge('quiet', 'internal')
+    : found?.connection
+      ? badge('good', 'connected')
+      : badge('quiet', found ? 'away' : 'not connected, no session');
 
 /**
  * @param {View} view

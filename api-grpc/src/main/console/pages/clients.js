@@ -79,7 +79,12 @@ const list = (all) =>
     all,
     {
       Client: (each) => clientLink(each.clientId),
-      State: (each) => (each.connection ? badge('good', 'connected') : badge('quiet', 'away')),
+      State: (each) =>
+        each.internal
+          ? badge('quiet', 'internal')
+          : each.connection
+            ? badge('good', 'connected')
+            : badge('quiet', 'away'),
       Since: (each) => ago(each.connection?.since ?? each.session?.awaySince),
       User: (each) => name(each.connection?.userName ?? each.session?.userName ?? ''),
       Address: (each) => each.connection?.address,

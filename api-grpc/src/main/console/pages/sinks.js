@@ -25,14 +25,16 @@ export function sinks(view) {
   }
 
   /** @param {Sink} sink */
-  function actions({ name, state }) {
+  function actions({ name, state, waitingMessages }) {
     const [label, steer] =
       state === 'PAUSED'
         ? /** @type {const} */ (['Resume', 'SinkService/ResumeSink'])
         : /** @type {const} */ (['Pause', 'SinkService/PauseSink']);
+    const skippable = may('SinkService/SkipSinkMessages') && state !== 'PASSING' && Number(waitingMessages) > 0;
     return html`<div class="row">
       ${may(steer) ? button(label, () => view.act(() => call(steer, { name }).then(load))) : ''}
       ${may('SinkService/TestSink') ? button('Test', () => view.act(() => test(name))) : ''}
+      ${skippable ? button('Skip', () => view.act(() => skip(name))) : ''}
     </div>`;
   }
 
@@ -50,7 +52,8 @@ export function sinks(view) {
             '>Waiting': (each) => `${count(each.waitingMessages)} (${bytes(each.waitingBytes)})`,
             Oldest: (each) => ago(each.oldest),
             '>Passed on': (each) => count(each.passed),
-            '>Dead letters': (each) => count(each.deadLetters),
+            '>Dead letters': (each) =>
+              html`<a href=${address('dead-letters', { sink: each.name })}>${count(each.deadLetterMessages)} stored</a>`,
             'Last error': (each) => visible(each.problem),
             ...(may('SinkService/PauseSink') && { Actions: actions }),
           },
@@ -91,4 +94,11 @@ async function test(name) {
   if (!get) return;
   const said = await call('SinkService/TestSink', { name, topic: get('topic'), payload: base64(get('payload')) });
   return `After ${said.millis} ms the target said: ${said.answer}`;
+}
+
+/** @param {string} name */
+async function skip(name) {
+  if (!(await ask('Move', `Move the oldest queued message of ${name} to its dead-letter queue?`))) return;
+  const { pending, messages } = await call('SinkService/SkipSinkMessages', { name });
+  return pending ? 'The skip is pending until the current write has ended.' : `Messages skipped: ${messages}.`;
 }

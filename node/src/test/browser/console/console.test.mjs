@@ -228,6 +228,30 @@ test('a sink is tested, paused and resumed, and shows its error', async () => {
   await sees(sinks, 'passing');
 });
 
+test('a blocked message is skipped, then replayed or purged', async () => {
+  const tab = await open('sinks');
+  plant.target.status = 503;
+  for (const payload of [MARKUP, 'obsolete']) {
+    await publisher.publishAsync('alarms/stuck', payload, { qos: 1 });
+    await press(tab, 'Skip');
+    await press(tab, 'Move');
+    await sees(tab, payload === MARKUP ? '1 stored' : '2 stored');
+  }
+  plant.target.status = 200;
+  await tab.getByRole('link', { name: '2 stored' }).click();
+  await sees(tab, 'skipped by an operator');
+  const reader = await open('dead-letters?sink=alarms', { role: 'read' });
+  await sees(reader, 'needs the role admin');
+  assert.equal(await reader.locator('main pre, main button').count(), 0);
+  await assertAccessible(tab);
+  await press(tab.getByRole('row', { name: /obsolete/ }), 'Purge');
+  await press(tab, 'Delete');
+  await sees(tab, 'Dead letters deleted: 1.');
+  await press(tab, 'Replay all');
+  await sees(tab, 'Dead letters replayed: 1.');
+  await sees(tab, 'There are no dead letters.');
+});
+
 test('who may only read sees no payload, and no button that would be refused', async () => {
   const tab = await open('', { role: 'read' });
   const pages = { [pageOf(MARKUP)]: 'plant/json', [pageOf('v5')]: 'listener tcp', topics: /^plant/, sinks: 'cloud' };
@@ -304,6 +328,7 @@ test('each route answers as the OpenAPI document says', async () => {
     'ClusterService_RemoveNode 404',
     'ClusterService_RetireNode 404',
     'MaintenanceService_Backup 400',
+    'SinkService_GetDeadLetter 404',
     'SinkService_GetSinkSchema 404',
   ]);
 });

@@ -48,6 +48,12 @@ const REQUESTS = {
   SinkService_TestSink: { name: 'alarms', topic: 'alarms/api' },
   SinkService_PauseSink: { name: 'alarms' },
   SinkService_ResumeSink: { name: 'alarms' },
+  SinkService_ListDeadLetters: { name: 'alarms' },
+  SinkService_ReplayDeadLetters: { name: 'alarms' },
+  SinkService_PurgeDeadLetters: { name: 'alarms' },
+  get_dead_letters_name: { name: 'alarms' },
+  delete_dead_letters_name: { name: 'alarms' },
+  SinkService_SkipSinkMessages: { name: 'alarms', queue: '$sink/alarms/0' },
 };
 
 /** @returns the operations that were refused, each with a Problem */

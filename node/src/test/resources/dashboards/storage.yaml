@@ -101,6 +101,7 @@ rows:
         help: Messages in the queues of each sink.
         queries:
           "{{sink}}": sum by (sink) (carillon_sink_waiting_messages{$on}) or on () vector(0)
+          "{{sink}} dead letters": sum by (sink) (carillon_sink_dead_letter_queue_messages{$on}) or on () vector(0)
       - timeseries: Oldest waiting message
         help: How far each sink is behind.
         unit: s

@@ -85,6 +85,10 @@ tests:
         values: 1x20
       - series: carillon_sink_dead_letters_total{job="c", node="a", sink="refusing"}
         values: 0x10 1x10
+      - series: carillon_sink_dead_letter_queue_messages{job="c", node="a", sink="neglected"}
+        values: 3x20
+      - series: carillon_sink_dead_letter_queue_messages{job="c", node="a", sink="replayed"}
+        values: 3x5 0x15
       - series: carillon_sink_dropped_total{job="c", node="a", sink="refusing"}
         values: 0x20
     promql_expr_test:
@@ -95,4 +99,5 @@ tests:
         expr: ALERTS{alertstate="firing"}
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonSinkBehind", alertstate="firing", job="c", sink="behind", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonSinkHasDeadLetters", alertstate="firing", job="c", sink="neglected", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonSinkMissesMessages", alertstate="firing", job="c", sink="refusing", severity="warning"}', value: 1}

@@ -159,6 +159,20 @@ public final class Answers {
             case GET_SINK_SCHEMA ->
                     answer.setSinkSchema(sinks.schema(question.getGetSinkSchema().getName()))
                             .build();
+            case READ_DEAD_LETTERS ->
+                    answer.setDeadLetters(sinks.deadLetters().read(question.getReadDeadLetters()))
+                            .build();
+            case REPLAY_DEAD_LETTERS ->
+                    answer.setDeadLetters(
+                                    sinks.deadLetters().replay(question.getReplayDeadLetters()))
+                            .build();
+            case PURGE_DEAD_LETTERS ->
+                    answer.setDeadLetters(sinks.deadLetters().purge(question.getPurgeDeadLetters()))
+                            .build();
+            case SKIP_SINK_MESSAGES ->
+                    answer.setSinkMessagesSkipped(
+                                    sinks.deadLetters().skip(question.getSkipSinkMessages()))
+                            .build();
             case IMPORT_STATE ->
                     answer.setImported(imports.store(question.getImportState())).build();
             case QUESTION_NOT_SET ->

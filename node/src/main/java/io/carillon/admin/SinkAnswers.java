@@ -37,6 +37,10 @@ public record SinkAnswers(
         SinkQueues queues,
         InstantSource clock) {
 
+    DeadLetterAnswers deadLetters() {
+        return new DeadLetterAnswers(queues, statuses);
+    }
+
     ListSinksResponse list() throws Refused {
         Map<String, Sink.Builder> all = new TreeMap<>();
         configs.forEach((name, config) -> all.put(name, describe(config)));
@@ -75,6 +79,8 @@ public record SinkAnswers(
                         .setParallel(session.parallel())
                         .setWaitingMessages(info.messages())
                         .setWaitingBytes(info.bytes())
+                        .setDeadLetterMessages(info.deadLetters().messages())
+                        .setDeadLetterBytes(info.deadLetters().bytes())
                         .setState(Sink.State.STARTING);
         if (info.oldestMillis() > 0) {
             queue.setOldest(AdminViews.time(info.oldestMillis()));

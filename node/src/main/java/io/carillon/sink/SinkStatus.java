@@ -23,6 +23,7 @@ public final class SinkStatus {
     private final Map<Integer, Condition> conditions = new ConcurrentHashMap<>();
     private volatile List<SinkQueueInfo> queues = List.of();
     private volatile long oldestAgeMillis;
+    private final SkipRequests skips = new SkipRequests();
 
     /**
      * How a queue's connection to the target stands.
@@ -41,6 +42,10 @@ public final class SinkStatus {
         Map<String, SinkStatus> all = new LinkedHashMap<>();
         names.forEach(name -> all.put(name, new SinkStatus()));
         return all;
+    }
+
+    public SkipRequests skips() {
+        return skips;
     }
 
     public long passed() {

@@ -107,9 +107,15 @@ public final class Sinks implements AutoCloseable {
                                 .filter(each -> each.session().sink().equals(sink.name()))
                                 .toList();
                 sink.status().seen(own, sink.clock().millis());
-                for (SinkSession session : toPassOn(sink, own)) {
+                List<SinkSession> led = toPassOn(sink, own);
+                sink.status().skips().retainOnly(led);
+                for (SinkSession session : led) {
                     wanted.add(session.clientId());
-                    running.computeIfAbsent(session.clientId(), _ -> start(sink, session));
+                    Running current =
+                            running.computeIfAbsent(session.clientId(), _ -> start(sink, session));
+                    if (sink.status().skips().isPending(session)) {
+                        current.pump().stop(); // its successor starts with the skip
+                    }
                 }
             }
             running.forEach(
@@ -189,12 +195,20 @@ public final class Sinks implements AutoCloseable {
 
     private static Running start(SinkSetup sink, SinkSession session) {
         SinkPump pump = new SinkPump(sink, session);
+        SkipRequests.Request skip = sink.status().skips().poll(session);
+        Runnable work =
+                () -> {
+                    if (skip != null) {
+                        new Skipper(sink, session).run(skip);
+                    }
+                    pump.run();
+                };
         return new Running(
                 pump,
                 Thread.ofPlatform()
                         .daemon()
                         .name("sink-" + sink.name() + "-" + session.index())
-                        .start(pump));
+                        .start(work));
     }
 
     private void stopAll() throws InterruptedException {

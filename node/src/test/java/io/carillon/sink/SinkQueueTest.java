@@ -35,6 +35,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -258,7 +259,7 @@ final class SinkQueueTest {
     }
 
     @Test
-    void aPurgedOrDeletedQueueGoesOn() throws Exception {
+    void aPurgedQueueGoesOn() throws Exception {
         start();
         pause();
         node.publish("a/1", "purged");
@@ -266,8 +267,6 @@ final class SinkQueueTest {
         node.publish("a/1", "kept");
         resume();
         node.awaitCtl("passing +0 +1", "sink", "list");
-        node.ctl().expect("deleted", "session", "delete", "$sink/s/0", "--yes");
-        node.awaitCtl("\\$sink/s/0 +test +passing", "sink", "show", "s");
         node.publish("a/1", "anew");
 
         assertEquals(List.of("kept", "anew"), service.bodies(2));
@@ -308,6 +307,34 @@ final class SinkQueueTest {
                     expected,
                     new String(
                             reader.connection().expect(Publish.class).message().payload(), UTF_8));
+        }
+    }
+
+    @Test
+    void internalQueuesAreNoOfflineClientsAndCannotBeDeleted() throws Exception {
+        restart(
+                "sinks.s.topics=a/#",
+                "sinks.s.http.url=" + service.url(),
+                "bridges.b.remotes=127.0.0.1:" + service.port(),
+                "bridges.b.topics=b/# out 1");
+        pause();
+        node.publish("a/1", "skipped");
+        node.ctl().run("sink", "skip", "s");
+        node.awaitCtl(
+                "(?s)bridge/b +internal.*sink/s/0 +internal.*dead-letters-\\d+ +internal",
+                "session",
+                "list");
+
+        assertFalse(node.ctl().run("session", "list", "--state=away").contains("$"));
+        assertFalse(
+                node.ctl().run("session", "list", "--state=away", "--sort=bytes").contains("$"));
+        for (MatchResult id :
+                Pattern.compile("\\$(sink/s|bridge)/\\S+")
+                        .matcher(node.ctl().run("session", "list"))
+                        .results()
+                        .toList()) {
+            node.ctl().expect(1, "is an internal queue", "session", "delete", id.group(), "--yes");
+            node.ctl().expect(1, "is an internal queue", "session", "give", id.group(), "anna");
         }
     }
 }

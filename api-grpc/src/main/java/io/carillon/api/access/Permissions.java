@@ -11,6 +11,7 @@ import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
 import io.carillon.api.v1.ImportServiceGrpc;
+import io.carillon.api.v1.ListDeadLettersRequest;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListRetainedRequest;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
@@ -53,6 +54,7 @@ public final class Permissions {
                 BridgeServiceGrpc.getListBridgesMethod(),
                 SinkServiceGrpc.getListSinksMethod(),
                 SinkServiceGrpc.getGetSinkSchemaMethod(),
+                SinkServiceGrpc.getListDeadLettersMethod(),
                 MaintenanceServiceGrpc.getGetConfigurationMethod(),
                 MaintenanceServiceGrpc.getListLogLevelsMethod(),
                 MaintenanceServiceGrpc.getListBackupsMethod(),
@@ -69,6 +71,7 @@ public final class Permissions {
                 BanServiceGrpc.getLiftBanMethod(),
                 SinkServiceGrpc.getPauseSinkMethod(),
                 SinkServiceGrpc.getResumeSinkMethod(),
+                SinkServiceGrpc.getReplayDeadLettersMethod(),
                 MaintenanceServiceGrpc.getSetLogLevelMethod(),
                 MaintenanceServiceGrpc.getReloadCertificatesMethod(),
                 UserServiceGrpc.getReloadUsersMethod());
@@ -83,6 +86,9 @@ public final class Permissions {
                 MessageServiceGrpc.getPublishMethod(),
                 MessageServiceGrpc.getPublishBatchMethod(),
                 SinkServiceGrpc.getTestSinkMethod(),
+                SinkServiceGrpc.getGetDeadLetterMethod(),
+                SinkServiceGrpc.getPurgeDeadLettersMethod(),
+                SinkServiceGrpc.getSkipSinkMessagesMethod(),
                 MessageServiceGrpc.getSubscribeMethod(),
                 MaintenanceServiceGrpc.getBackupMethod(),
                 ImportServiceGrpc.getImportStateMethod(),
@@ -103,6 +109,7 @@ public final class Permissions {
         boolean payloads =
                 switch (request) {
                     case ListQueueRequest queue -> queue.getPayloads();
+                    case ListDeadLettersRequest letters -> letters.getPayloads();
                     case ListRetainedRequest retained -> retained.getPayloads();
                     case TraceRequest trace -> trace.getPayloadBytes() > 0;
                     default -> false;

@@ -140,6 +140,9 @@ final class ClientTables {
     }
 
     private static Cell state(Client client) {
+        if (client.getInternal()) {
+            return Cell.good("internal");
+        }
         return client.hasConnection() ? Cell.good("connected") : Cell.notable("away");
     }
 

@@ -1,6 +1,8 @@
 package io.carillon.api.cli;
 
 import com.google.protobuf.ByteString;
+import io.carillon.api.InternalSessions;
+import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
@@ -13,11 +15,14 @@ import io.carillon.api.v1.ResumeSinkRequest;
 import io.carillon.api.v1.Sink;
 import io.carillon.api.v1.SinkServiceGrpc;
 import io.carillon.api.v1.SinkServiceGrpc.SinkServiceBlockingStub;
+import io.carillon.api.v1.SkipSinkMessagesRequest;
+import io.carillon.api.v1.SkipSinkMessagesResponse;
 import io.carillon.api.v1.TestSinkRequest;
 import io.carillon.api.v1.TestSinkResponse;
 import io.grpc.Status;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +30,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for sinks. */
-@Command(name = "sink", description = "Sinks to Kafka, PostgreSQL and web services.")
+@Command(
+        name = "sink",
+        description = "Sinks to Kafka, PostgreSQL and web services.",
+        subcommands = DeadLetterCommand.class)
 final class SinkCommand {
     @ParentCommand Carillonctl ctl;
 
@@ -108,6 +116,11 @@ final class SinkCommand {
                 .add("passed on", sink.getPassed())
                 .add("retries", sink.getRetries())
                 .add("dead letters", sink.getDeadLetters())
+                .add(
+                        "dead-letter queue",
+                        sink.getDeadLetterMessages()
+                                + " messages, "
+                                + Texts.bytes(sink.getDeadLetterBytes()))
                 .add("lost by the target", sink.getLost())
                 .add("dropped when full", sink.getDropped())
                 .add("refused when full", sink.getRefused());
@@ -167,6 +180,47 @@ final class SinkCommand {
         ctl.out().event(schema, schema.getSql().strip());
     }
 
+    @Command(
+            description =
+                    "Moves the oldest queued message to the dead-letter queue, to unblock a sink.")
+    void skip(
+            @Parameters(paramLabel = "SINK") String name,
+            @Option(
+                            names = "--count",
+                            paramLabel = "N",
+                            defaultValue = "1",
+                            description = "How many messages, up to 10,000 (1).")
+                    int count,
+            @Option(
+                            names = "--queue",
+                            paramLabel = "NUMBER",
+                            description =
+                                    "Which of parallel queues (the failing one with the oldest message).")
+                    @Nullable Integer queue) {
+        if (count < 1) {
+            throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "--count must be at least 1");
+        }
+        SkipSinkMessagesResponse done =
+                stub().skipSinkMessages(
+                                SkipSinkMessagesRequest.newBuilder()
+                                        .setName(name)
+                                        .setCount(count)
+                                        .setQueue(
+                                                queue == null
+                                                        ? ""
+                                                        : InternalSessions.sinkQueue(name, queue))
+                                        .build());
+        ctl.out()
+                .done(
+                        done,
+                        done.getPending()
+                                ? "The skip is pending until the current write of "
+                                        + done.getQueue()
+                                        + " has ended."
+                                : "Skipped %d messages of %s; see carillonctl sink dead-letters list %s"
+                                        .formatted(done.getMessages(), done.getQueue(), name));
+    }
+
     private Sink find(String name) {
         List<Sink> all = sinks().getSinksList();
         return all.stream()
@@ -196,7 +250,7 @@ final class SinkCommand {
         };
     }
 
-    private SinkServiceBlockingStub stub() {
+    SinkServiceBlockingStub stub() {
         return SinkServiceGrpc.newBlockingStub(ctl.calls());
     }
 }

@@ -66,6 +66,8 @@ record Route(HttpMethod verb, String path, String call, Form form) {
                     query(GET, "users", "UserService/ListUsers"),
                     query(DELETE, "users/{name}", "UserService/RemoveUser"),
                     query(GET, "sinks", "SinkService/ListSinks"),
+                    query(GET, "dead-letters/{name}", "SinkService/ListDeadLetters"),
+                    query(DELETE, "dead-letters/{name}", "SinkService/PurgeDeadLetters"),
                     query(GET, "bridges", "BridgeService/ListBridges"));
 
     private static Route query(HttpMethod verb, String path, String call) {

@@ -127,11 +127,13 @@ final class ClientApi extends ClientServiceImplBase {
             DeleteSessionRequest request, StreamObserver<DeleteSessionResponse> caller) {
         Reply.one(
                 caller,
-                () ->
-                        askLeader(
-                                        request.getClientId(),
-                                        NodeQuestion.newBuilder().setDeleteSession(request))
-                                .getSessionDeleted());
+                () -> {
+                    InternalSessionGuard.check(nodes, request.getClientId());
+                    return askLeader(
+                                    request.getClientId(),
+                                    NodeQuestion.newBuilder().setDeleteSession(request))
+                            .getSessionDeleted();
+                });
     }
 
     @Override
@@ -143,6 +145,7 @@ final class ClientApi extends ClientServiceImplBase {
                     if (request.getUserName().isEmpty()) {
                         throw new Refused(Code.INVALID_ARGUMENT, "user_name is missing");
                     }
+                    InternalSessionGuard.check(nodes, request.getClientId());
                     askLeader(
                             request.getClientId(),
                             NodeQuestion.newBuilder().setGiveSession(request));

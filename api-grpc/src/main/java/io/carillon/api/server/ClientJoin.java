@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import com.google.protobuf.Timestamp;
 import io.carillon.api.Glob;
+import io.carillon.api.InternalSessions;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.Connection;
 import io.carillon.api.v1.ListClientsRequest;
@@ -28,6 +29,11 @@ final class ClientJoin {
     List<Client> all() {
         return clients.values().stream()
                 .filter(each -> each.hasConnection() || each.hasSession())
+                .map(
+                        each ->
+                                each.toBuilder()
+                                        .setInternal(InternalSessions.contains(each.getClientId()))
+                                        .build())
                 .toList();
     }
 
@@ -51,7 +57,10 @@ final class ClientJoin {
         boolean state =
                 switch (wanted.getState()) {
                     case CONNECTED -> client.hasConnection();
-                    case AWAY -> !client.hasConnection() && client.getSession().hasAwaySince();
+                    case AWAY ->
+                            !client.hasConnection()
+                                    && client.getSession().hasAwaySince()
+                                    && !client.getInternal();
                     case ANY, UNRECOGNIZED -> true;
                 };
         return state

@@ -3,10 +3,17 @@ package io.carillon.api.server;
 import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Role;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.v1.DeadLetter;
+import io.carillon.api.v1.DeadLetterProgress;
+import io.carillon.api.v1.DeadLetterSelection;
+import io.carillon.api.v1.GetDeadLetterRequest;
 import io.carillon.api.v1.GetSinkSchemaRequest;
 import io.carillon.api.v1.GetSinkSchemaResponse;
+import io.carillon.api.v1.ListDeadLettersRequest;
+import io.carillon.api.v1.ListDeadLettersResponse;
 import io.carillon.api.v1.ListSinksRequest;
 import io.carillon.api.v1.ListSinksResponse;
 import io.carillon.api.v1.PauseSinkRequest;
@@ -15,6 +22,8 @@ import io.carillon.api.v1.ResumeSinkRequest;
 import io.carillon.api.v1.ResumeSinkResponse;
 import io.carillon.api.v1.Sink;
 import io.carillon.api.v1.SinkServiceGrpc.SinkServiceImplBase;
+import io.carillon.api.v1.SkipSinkMessagesRequest;
+import io.carillon.api.v1.SkipSinkMessagesResponse;
 import io.carillon.api.v1.TestSinkRequest;
 import io.carillon.api.v1.TestSinkResponse;
 import io.grpc.stub.StreamObserver;
@@ -74,13 +83,53 @@ final class SinkApi extends SinkServiceImplBase {
         Reply.one(caller, () -> nodes.ask(nodes.self(), question).getSinkSchema());
     }
 
-    private void tellAllQueues(String name, NodeQuestion question) throws Refused {
+    @Override
+    public void listDeadLetters(
+            ListDeadLettersRequest request, StreamObserver<ListDeadLettersResponse> caller) {
+        Role role = AuthInterceptor.CALLER.get().role();
+        Reply.one(caller, () -> deadLetters(request.getName()).list(request, role));
+    }
+
+    @Override
+    public void getDeadLetter(GetDeadLetterRequest request, StreamObserver<DeadLetter> caller) {
+        Reply.one(caller, () -> deadLetters(request.getName()).get(request.getId()));
+    }
+
+    @Override
+    public void replayDeadLetters(
+            DeadLetterSelection request, StreamObserver<DeadLetterProgress> caller) {
+        Reply.one(caller, () -> deadLetters(request.getName()).replay(request));
+    }
+
+    @Override
+    public void purgeDeadLetters(
+            DeadLetterSelection request, StreamObserver<DeadLetterProgress> caller) {
+        Reply.one(caller, () -> deadLetters(request.getName()).purge(request));
+    }
+
+    @Override
+    public void skipSinkMessages(
+            SkipSinkMessagesRequest request, StreamObserver<SkipSinkMessagesResponse> caller) {
+        Reply.one(caller, () -> deadLetters(request.getName()).skip(request));
+    }
+
+    private DeadLetterCalls deadLetters(String name) throws Refused {
+        Sink sink = find(name);
+        return new DeadLetterCalls(nodes, sink, parallel(sink));
+    }
+
+    private Sink find(String name) throws Refused {
         Map<String, Sink> sinks = sinks();
         Sink sink = sinks.get(name);
         if (sink == null) {
             throw new Refused(
                     Code.NOT_FOUND, "there is no sink " + name + "; there are " + sinks.keySet());
         }
+        return sink;
+    }
+
+    private void tellAllQueues(String name, NodeQuestion question) throws Refused {
+        Sink sink = find(name);
         int told =
                 nodes.ask(question).understood().answers().values().stream()
                         .mapToInt(NodeAnswer::getSinkQueues)
@@ -142,7 +191,10 @@ final class SinkApi extends SinkServiceImplBase {
                                         : Sink.State.PASSING);
         for (Sink.Queue queue : queues) {
             all.setWaitingMessages(all.getWaitingMessages() + queue.getWaitingMessages())
-                    .setWaitingBytes(all.getWaitingBytes() + queue.getWaitingBytes());
+                    .setWaitingBytes(all.getWaitingBytes() + queue.getWaitingBytes())
+                    .setDeadLetterMessages(
+                            all.getDeadLetterMessages() + queue.getDeadLetterMessages())
+                    .setDeadLetterBytes(all.getDeadLetterBytes() + queue.getDeadLetterBytes());
             if (queue.getStateValue() > all.getStateValue()) {
                 all.setState(queue.getState()).setProblem(queue.getProblem());
             }

@@ -4,6 +4,7 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
 import io.carillon.api.Glob;
+import io.carillon.api.InternalSessions;
 import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FindLargestQueues;
@@ -75,7 +76,11 @@ final class LargestQueues {
         return client -> {
             String user = client.userName();
             boolean fits = state == State.ANY || client.connected() == (state == State.CONNECTED);
-            return fits && ids.test(client.clientId()) && users.test(user == null ? "" : user);
+            boolean hidden = state == State.AWAY && InternalSessions.contains(client.clientId());
+            return fits
+                    && !hidden
+                    && ids.test(client.clientId())
+                    && users.test(user == null ? "" : user);
         };
     }
 }

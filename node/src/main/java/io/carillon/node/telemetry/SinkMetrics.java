@@ -29,12 +29,28 @@ public final class SinkMetrics {
                 .with(
                         COUNTER,
                         "sink.dead.letters",
-                        "Messages that the target refuses for good",
+                        "Messages that the target rejected or an operator skipped",
                         SinkStatus::deadLetters)
+                .with(
+                        GAUGE,
+                        "sink.dead.letter.queue.messages",
+                        "Rejected messages stored in the sink's dead-letter queues",
+                        sink ->
+                                sink.queues().stream()
+                                        .mapToLong(each -> each.deadLetters().messages())
+                                        .sum())
+                .with(
+                        GAUGE,
+                        "sink.dead.letter.queue.bytes",
+                        "Size of the sink's dead-letter queues",
+                        sink ->
+                                sink.queues().stream()
+                                        .mapToLong(each -> each.deadLetters().bytes())
+                                        .sum())
                 .with(
                         COUNTER,
                         "sink.dropped",
-                        "Messages that the sink has missed at a full queue",
+                        "Messages dropped because the sink's queue or dead-letter queue was full",
                         SinkStatus::dropped)
                 .with(
                         COUNTER,

@@ -1,0 +1,62 @@
+package io.carillon.api.server;
+
+import com.google.rpc.Code;
+import io.carillon.api.InternalSessions;
+import io.carillon.api.Refused;
+import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.v1.Bridge;
+import io.carillon.api.v1.ListBridgesRequest;
+import io.carillon.api.v1.ListSinksRequest;
+import io.carillon.api.v1.Sink;
+import java.util.Collection;
+
+/**
+ * Protects the queues of configured sinks and bridges from calls that are meant for clients. It
+ * asks all nodes, since the queue's leader may lack the configuration, or be of a release without
+ * this check.
+ */
+final class InternalSessionGuard {
+    private InternalSessionGuard() {}
+
+    static void check(NodeFanOut nodes, String clientId) throws Refused {
+        if (!InternalSessions.contains(clientId)) {
+            return;
+        }
+        for (NodeAnswer answer :
+                ask(
+                        nodes,
+                        NodeQuestion.newBuilder()
+                                .setListSinks(ListSinksRequest.getDefaultInstance()))) {
+            for (Sink sink : answer.getSinks().getSinksList()) {
+                boolean configured = !sink.getKind().isEmpty();
+                if (configured && InternalSessions.belongsToSink(clientId, sink.getName())) {
+                    throw inUse(clientId, "sink", sink.getName());
+                }
+            }
+        }
+        for (NodeAnswer answer :
+                ask(
+                        nodes,
+                        NodeQuestion.newBuilder()
+                                .setListBridges(ListBridgesRequest.getDefaultInstance()))) {
+            for (Bridge bridge : answer.getBridges().getBridgesList()) {
+                if (bridge.getClientId().equals(clientId)) {
+                    throw inUse(clientId, "bridge", bridge.getName());
+                }
+            }
+        }
+    }
+
+    private static Collection<NodeAnswer> ask(NodeFanOut nodes, NodeQuestion.Builder question)
+            throws Refused {
+        return nodes.ask(question.build()).understood().answers().values();
+    }
+
+    private static Refused inUse(String clientId, String kind, String name) {
+        return new Refused(
+                Code.FAILED_PRECONDITION,
+                "%s is an internal queue of %s %s: remove the %s from the configuration first, or empty the queue with carillonctl queue purge"
+                        .formatted(clientId, kind, name, kind));
+    }
+}

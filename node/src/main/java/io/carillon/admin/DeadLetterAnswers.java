@@ -1,0 +1,164 @@
+package io.carillon.admin;
+
+import com.google.rpc.Code;
+import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.Await;
+import io.carillon.api.Refused;
+import io.carillon.api.between.DeadLetterPage;
+import io.carillon.api.between.DeadLetterRange;
+import io.carillon.api.between.ReadDeadLetters;
+import io.carillon.api.v1.DeadLetter;
+import io.carillon.api.v1.SkipSinkMessagesRequest;
+import io.carillon.api.v1.SkipSinkMessagesResponse;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.record.Queued;
+import io.carillon.record.RejectedMessage;
+import io.carillon.record.Stamp;
+import io.carillon.shard.DeadLetterQueues.Progress;
+import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.SinkQueueInfo;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.sink.SinkStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The dead letters of the sink queues that this node leads. Calls block. */
+record DeadLetterAnswers(SinkQueues queues, Map<String, SinkStatus> statuses) {
+    /** Less than other nodes wait for this one. */
+    private static final long SKIP_MILLIS = 3_500;
+
+    DeadLetterPage read(ReadDeadLetters request) throws Refused {
+        DeadLetterRange range = request.getRange();
+        SinkSession queue = find(range.getQueue());
+        long end = end(queue, range);
+        DeadLetterPage.Builder page = DeadLetterPage.newBuilder();
+        long next = end;
+        int bytes = 0;
+        for (Queued entry :
+                Await.answer(
+                        queues.deadLetters().read(queue, range.getFrom(), request.getLimit()))) {
+            if (entry.seq() >= end || bytes > AdminViews.PAGE_BYTES) {
+                break;
+            }
+            DeadLetter letter = describe(queue, entry, request.getPayloads());
+            page.addDeadLetters(letter);
+            bytes += letter.getSerializedSize();
+            next = entry.seq() + 1;
+        }
+        return withRest(page, range, next, end);
+    }
+
+    DeadLetterPage replay(DeadLetterRange range) throws Refused {
+        SinkSession queue = find(range.getQueue());
+        long end = end(queue, range);
+        return changed(
+                Await.answer(queues.deadLetters().replay(queue, range.getFrom(), end)), range, end);
+    }
+
+    DeadLetterPage purge(DeadLetterRange range) throws Refused {
+        SinkSession queue = find(range.getQueue());
+        long end = end(queue, range);
+        return changed(
+                Await.answer(queues.deadLetters().purge(queue, range.getFrom(), end)), range, end);
+    }
+
+    SkipSinkMessagesResponse skip(SkipSinkMessagesRequest request) throws Refused {
+        SinkQueueInfo info = describe(request.getQueue());
+        SinkSession queue = info.session();
+        SinkStatus status = statuses.get(queue.sink());
+        if (status == null) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "the leader of " + queue.clientId() + " has no such sink in its configuration");
+        }
+        SkipSinkMessagesResponse.Builder response =
+                SkipSinkMessagesResponse.newBuilder().setQueue(queue.clientId());
+        List<Queued> head = Await.answer(queues.read(queue, 0, 1, 1));
+        if (head.isEmpty()) {
+            return response.build();
+        }
+        long endSeq = head.getFirst().seq() + Math.min(request.getCount(), info.messages());
+        try {
+            return response.setMessages(
+                            status.skips()
+                                    .add(queue, endSeq)
+                                    .get(SKIP_MILLIS, TimeUnit.MILLISECONDS))
+                    .build();
+        } catch (TimeoutException e) {
+            return response.setPending(true).build();
+        } catch (ExecutionException e) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "the skip failed: " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Refused(Code.CANCELLED, "the call was cancelled");
+        }
+    }
+
+    private SinkSession find(String clientId) throws Refused {
+        return describe(clientId).session();
+    }
+
+    private SinkQueueInfo describe(String clientId) throws Refused {
+        return Await.answer(queues.describe()).stream()
+                .filter(each -> each.session().clientId().equals(clientId))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new Refused(
+                                        Code.UNAVAILABLE,
+                                        "the leader of " + clientId + " has changed; try again"));
+    }
+
+    private static DeadLetter describe(SinkSession queue, Queued entry, boolean payload) {
+        RejectedMessage rejected = RejectedMessage.decode(entry);
+        Message stamped = rejected.message();
+        Message published =
+                new Message(
+                        stamped.topic(), stamped.payload(), Stamp.without(stamped), Message.NEVER);
+        DeadLetter.Builder letter =
+                DeadLetter.newBuilder()
+                        .setId(queue.index() + "-" + entry.seq())
+                        .setReason(rejected.reason())
+                        .setRejected(AdminViews.time(rejected.rejectedMillis()))
+                        .setMessage(
+                                AdminViews.message(
+                                        published, entry.qos(), entry.retain(), payload));
+        Stamp stamp = Stamp.of(stamped);
+        if (stamp != null) {
+            letter.setQueued(AdminViews.time(stamp.millis()))
+                    .setUserName(Objects.toString(stamp.user(), ""));
+            letter.getMessageBuilder().setPublisher(Objects.toString(stamp.client(), ""));
+        }
+        return letter.build();
+    }
+
+    private long end(SinkSession queue, DeadLetterRange range) throws Refused {
+        return range.getTo() != 0
+                ? range.getTo()
+                : Await.answer(queues.deadLetters().endSeq(queue));
+    }
+
+    private static DeadLetterPage changed(Progress progress, DeadLetterRange range, long end) {
+        return withRest(
+                DeadLetterPage.newBuilder()
+                        .setChanged(progress.count())
+                        .setBlocked(progress.blocked()),
+                range,
+                progress.nextSeq(),
+                end);
+    }
+
+    private static DeadLetterPage withRest(
+            DeadLetterPage.Builder page, DeadLetterRange range, long next, long end) {
+        if (next < end) {
+            page.setRest(range.toBuilder().setFrom(next).setTo(end));
+        }
+        return page.build();
+    }
+}

@@ -1,0 +1,86 @@
+package io.carillon.sink;
+
+import static io.carillon.sink.QueueLost.await;
+
+import io.carillon.shard.DeadLetterQueues;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.sink.api.Position;
+import io.carillon.sink.api.SinkMessage;
+import io.carillon.sink.api.SinkTarget;
+import java.io.IOException;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Moves the oldest messages of a queue to its dead-letter queue, while no pump writes them. */
+record Skipper(SinkSetup sink, SinkSession queue) {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.sink");
+    private static final long TARGET_MILLIS_MAX = 2_000;
+
+    void run(SkipRequests.Request request) {
+        try {
+            request.skipped().complete(skip(request.endSeq()));
+        } catch (IOException | QueueLost e) {
+            LOG.warn(
+                    "sink {}: messages of {} were not skipped: {}",
+                    sink.name(),
+                    queue.clientId(),
+                    e.getMessage());
+            request.skipped().completeExceptionally(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            request.skipped().completeExceptionally(e);
+        }
+    }
+
+    private int skip(long endSeq) throws IOException, QueueLost, InterruptedException {
+        DeadLetters deadLetters = new DeadLetters(sink);
+        long from = firstUnwritten();
+        int skipped = 0;
+        while (true) {
+            List<DeadLetters.Rejected> page =
+                    read(from, DeadLetterQueues.PAGE_MAX).stream()
+                            .filter(each -> each.queued().seq() < endSeq)
+                            .map(each -> new DeadLetters.Rejected(each, "skipped by an operator"))
+                            .toList();
+            if (page.isEmpty()) {
+                return skipped;
+            }
+            deadLetters.add(queue, page);
+            skipped += page.size();
+        }
+    }
+
+    /**
+     * A write that seemed to fail may have been committed. 0 if the target has none of the queued
+     * messages.
+     */
+    private long firstUnwritten() throws QueueLost, InterruptedException {
+        try (SinkTarget target =
+                SinkTargets.open(
+                        sink.config(),
+                        queue.queueId(),
+                        Math.min(sink.config().timeoutMillis(), TARGET_MILLIS_MAX))) {
+            Position position = target.position().orElse(null);
+            if (position == null) {
+                return 0;
+            }
+            boolean isQueued =
+                    read(position.next() - 1, 1).stream()
+                            .anyMatch(last -> last.position().equals(position));
+            return isQueued ? position.next() : 0;
+        } catch (IOException e) {
+            LOG.info(
+                    "sink {}: skipping without knowing the target's position, since the target is unavailable",
+                    sink.name());
+            return 0;
+        }
+    }
+
+    private List<SinkMessage> read(long fromSeq, int max) throws QueueLost, InterruptedException {
+        return await(sink.queues().read(queue, fromSeq, max, sink.config().batch().bytesMax()))
+                .stream()
+                .map(queued -> new SinkMessage(queue.queueId(), queued, sink.clock().millis()))
+                .toList();
+    }
+}
