@@ -11,6 +11,7 @@ import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintCommand;
 import com.marcnuri.helm.LintResult;
 import io.carillon.config.Version;
+import io.carillon.testing.Release;
 import io.carillon.testing.WithOwnNodes;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServicePort;
@@ -119,14 +120,18 @@ final class ChartIT {
                 Files.copy(file, copy);
             }
         }
-        Files.copy(
-                Path.of("src/test/resources/released/helm-values.yaml"),
-                chart.resolve("values.yaml"),
-                StandardCopyOption.REPLACE_EXISTING);
+        var expected = Chart.render(values.toArray(Path[]::new)).objects();
+        for (Release release : Release.values()) {
+            String defaults = "helm-values-" + release.commit() + ".yaml";
+            Files.copy(
+                    Path.of("src/test/resources/released", defaults),
+                    chart.resolve("values.yaml"),
+                    StandardCopyOption.REPLACE_EXISTING);
 
-        Chart reused = Chart.renderFrom(chart, values.toArray(Path[]::new));
+            Chart reused = Chart.renderFrom(chart, values.toArray(Path[]::new));
 
-        assertEquals(Chart.render(values.toArray(Path[]::new)).objects(), reused.objects());
+            assertEquals(expected, reused.objects(), defaults);
+        }
     }
 
     @ParameterizedTest

@@ -22,7 +22,7 @@ import java.util.Map;
  */
 public record ReleasedBuild(Path folder) {
     /** Nodes of it and of today's build work together. */
-    private static final String COMMIT = "9ac8a86e";
+    private static final String COMMIT = Release.latest().commit();
 
     private static final Path SCRIPT = Path.of("../.ci/released").toAbsolutePath().normalize();
 

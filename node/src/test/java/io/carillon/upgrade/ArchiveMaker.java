@@ -1,6 +1,7 @@
 package io.carillon.upgrade;
 
 import io.carillon.testing.BrokerProcess;
+import io.carillon.testing.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,30 +9,30 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * Makes the archives of a format: FORMAT RELEASE, with the release's distribution in the property
- * {@code carillon.distribution}. {@code .ci/stored} does it all.
+ * Makes the archives of a release: COMMIT, with the release's distribution in the property {@code
+ * carillon.distribution}. {@code .ci/stored} does it all.
  */
 final class ArchiveMaker {
     private ArchiveMaker() {}
 
     public static void main(String[] arguments) throws IOException {
-        int format = Integer.parseInt(arguments[0]);
-        String release = arguments[1];
+        Release release = Release.of(arguments[0]);
         Path folder = Files.createTempDirectory("carillon-stored-");
-        System.out.println("Archives of format " + format + " by " + BrokerProcess.LAUNCHER);
+        System.out.println(
+                "Archives of release " + release.commit() + " by " + BrokerProcess.LAUNCHER);
         try {
-            for (Archive archive : Archive.of(format)) {
-                make(archive, folder, release);
+            for (Archive archive : Archive.of(release)) {
+                make(archive, folder);
                 System.out.println("Made: " + archive);
             }
-            ChangeOfVoters.make(format, folder.resolve("voters"));
+            ChangeOfVoters.make(release, folder.resolve("voters"));
             System.out.println("Made: a change of voters");
         } finally {
             delete(folder);
         }
     }
 
-    private static void make(Archive archive, Path folder, String release) throws IOException {
+    private static void make(Archive archive, Path folder) throws IOException {
         try (Nodes nodes = archive.begin(folder)) {
             nodes.launch();
             nodes.use(Nodes::awaitReady);
@@ -46,7 +47,7 @@ final class ArchiveMaker {
                 nodes.use(part::storeConnected);
             }
             nodes.kill();
-            archive.pack(nodes, release);
+            archive.pack(nodes);
         }
     }
 

@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.testing.Release;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Loopback;
@@ -28,12 +29,12 @@ final class ChangeOfVoters {
 
     private ChangeOfVoters() {}
 
-    private static Path file(int format) {
-        return Archive.folder(format).resolve("change-of-voters.zip");
+    private static Path file(Release release) {
+        return Archive.folder(release).resolve("change-of-voters.zip");
     }
 
     /** Has a cluster of three get there, and packs what the last node has stored. */
-    static void make(int format, Path folder) throws IOException {
+    static void make(Release release, Path folder) throws IOException {
         try (Cluster cluster =
                 new Cluster(
                         folder,
@@ -47,7 +48,7 @@ final class ChangeOfVoters {
                 System.err.println(cluster.outputs());
                 throw e;
             }
-            Zip.pack(folder.resolve(NODE), file(format));
+            Zip.pack(folder.resolve(NODE), file(release));
         }
     }
 
@@ -79,9 +80,9 @@ final class ChangeOfVoters {
     }
 
     /** Its data directory, in a new folder. */
-    static Path unpack(int format, Path parent) throws IOException {
-        Path dataDir = parent.resolve("change-of-voters-" + format);
-        Zip.unpack(file(format), dataDir);
+    static Path unpack(Release release, Path parent) throws IOException {
+        Path dataDir = parent.resolve("change-of-voters-" + release.commit());
+        Zip.unpack(file(release), dataDir);
         return dataDir;
     }
 }

@@ -65,6 +65,7 @@ final class Logins implements Part {
                   - wills/#
                   - bridged/#
                   - arrived/#
+                  - sinks/#
               - allow: subscribe
                 topics: plant/#
               - group: fitters

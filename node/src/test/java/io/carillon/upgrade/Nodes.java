@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  */
 final class Nodes implements AutoCloseable {
     private final Cluster cluster;
+    private final SinkEndpoint sinkTarget;
     private final Path folder;
     private final Instant storedAt;
     private final List<PacketClient> clients = new ArrayList<>();
@@ -44,13 +45,18 @@ final class Nodes implements AutoCloseable {
      *
      * @param folder of their data directories, and of the files that their configuration names
      * @param storedAt when the data was or is stored
-     * @param bridged whether the broker at the end of the bridge is in reach
+     * @param reachable whether the targets of the bridge and of the sinks accept messages
      */
-    Nodes(Path folder, int count, Instant storedAt, boolean bridged) {
+    Nodes(Path folder, Archive archive, Instant storedAt, boolean reachable) throws IOException {
         this.folder = folder;
         this.storedAt = storedAt;
-        List<Host> hosts = Stream.generate(Loopback::host).limit(count).toList();
-        this.cluster = new Cluster(folder, hosts, settings(folder, count, bridged));
+        this.sinkTarget = new SinkEndpoint(reachable);
+        List<String> settings = settings(folder, archive.nodes(), reachable);
+        if (archive.parts().stream().anyMatch(SinkBacklogs.class::isInstance)) {
+            settings.addAll(SinkBacklogs.settings(sinkTarget));
+        }
+        List<Host> hosts = Stream.generate(Loopback::host).limit(archive.nodes()).toList();
+        this.cluster = new Cluster(folder, hosts, settings);
     }
 
     private static List<String> settings(Path folder, int count, boolean bridged) {
@@ -108,6 +114,10 @@ final class Nodes implements AutoCloseable {
         clients.clear();
         admins.values().forEach(AdminCalls::close);
         admins.clear();
+    }
+
+    SinkEndpoint sinkTarget() {
+        return sinkTarget;
     }
 
     Path folder() {
@@ -191,5 +201,6 @@ final class Nodes implements AutoCloseable {
     public void close() {
         closeClients();
         cluster.close();
+        sinkTarget.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.upgrade;
 
+import io.carillon.testing.Release;
 import java.io.IOException;
 import java.util.List;
 
@@ -18,11 +19,12 @@ interface Part {
                     new SharedSubscriptions(),
                     new RetainedMessages(),
                     new Wills(),
-                    new BridgeQueue());
+                    new BridgeQueue(),
+                    new SinkBacklogs());
 
-    /** The first format of archives that has it. */
-    default int since() {
-        return 1;
+    /** The first release whose archives have it. */
+    default Release since() {
+        return Release.FIRST;
     }
 
     /** What it is called in reports of tests. */

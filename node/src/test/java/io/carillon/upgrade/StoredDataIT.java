@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicContainer.dynamicContainer;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.carillon.testing.Release;
 import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,21 +18,29 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** This release opens what earlier ones have stored, and finds all of it. */
 @WithOwnNodes
+@ParameterizedClass
+@EnumSource(Release.class)
 final class StoredDataIT {
     @TempDir Path folder;
 
     private final Map<Archive, Nodes> nodes = new LinkedHashMap<>();
 
-    /** The nodes of all archives start at once: most of that is waiting for each other. */
+    private final Release release;
+
+    StoredDataIT(Release release) {
+        this.release = release;
+    }
+
+    /** The nodes of a release's archives start at once: most of that is waiting for each other. */
     @TestFactory
     Stream<DynamicNode> opens() throws IOException {
-        for (int format : Archive.formats()) {
-            for (Archive archive : Archive.of(format)) {
-                nodes.put(archive, archive.unpack(folder));
-            }
+        for (Archive archive : Archive.of(release)) {
+            nodes.put(archive, archive.unpack(folder));
         }
         nodes.values().forEach(Nodes::launch);
         return Stream.of(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.testing.Release;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,8 +38,8 @@ final class StoredRowsTest {
     /** Some shards had got their new voters when the node was killed, the others had not. */
     @Test
     void changeOfVotersIsUnderstood() throws IOException {
-        for (int format : Archive.formats()) {
-            Path dataDir = ChangeOfVoters.unpack(format, folder);
+        for (Release release : Release.values()) {
+            Path dataDir = ChangeOfVoters.unpack(release, folder);
             Set<String> found = new TreeSet<>();
             try (StoredRows rows = new StoredRows(dataDir)) {
                 for (int shard = 0; shard < SHARDS; shard++) {
