@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 public final class RecoveryTracker {
     private final Consumer<Recovery> told;
 
-    /** Those that were acknowledged something, but for those that are away because they want to. */
+    /** The clients that have published, except those that are offline by choice. */
     private final Set<String> publishers = new HashSet<>();
 
     /** They publish so seldom that it is seconds until one has something acknowledged. */
@@ -68,6 +68,7 @@ public final class RecoveryTracker {
                 if (sent.qos() > 0) {
                     sentNanos.putIfAbsent(sent.message(), sent.nanos());
                 }
+                addPublisher(sent);
             }
             case Event.Asked asked -> {
                 if (asked.will()) {
@@ -75,9 +76,6 @@ public final class RecoveryTracker {
                 }
             }
             case Event.Acknowledged acknowledged -> {
-                if (!clientsWithWill.contains(acknowledged.client())) {
-                    publishers.add(acknowledged.client());
-                }
                 Long nanos = sentNanos.remove(acknowledged.message());
                 if (nanos != null) {
                     stopWaitingFor(acknowledged, nanos);
@@ -94,6 +92,18 @@ public final class RecoveryTracker {
                 }
             }
             default -> {}
+        }
+    }
+
+    private void addPublisher(Event.Sent sent) {
+        // Subscribers send takeover probes too, which must not be acknowledged.
+        if (!clientsWithWill.contains(sent.client())
+                && !sent.topic().contains("/probe/")
+                && publishers.add(sent.client())) {
+            // A fault before the first message would wait for no client, and so never end.
+            felt.stream()
+                    .filter(each -> each.waiting.isEmpty())
+                    .forEach(each -> each.waiting.add(sent.client()));
         }
     }
 

@@ -426,6 +426,25 @@ class JudgeTest {
     }
 
     @Test
+    void aFaultBeforeTheFirstAcknowledgementDoesNotLastUntilTheNextOne() throws IOException {
+        for (HistoryBuilder history :
+                List.of(
+                        pair(),
+                        pair().sends("sub", 2, 0, "run/probe/sub", 1),
+                        pair().sends("pub", 1, 0, T, 1))) {
+            int next = history.judged().events().getOrDefault("Sent", 0L).intValue();
+            history.fault(1)
+                    .sends("pub", 1, next, T, 1)
+                    .acknowledged("pub", 1, next)
+                    .faultEnds(1)
+                    .fault(2);
+            assertEquals(
+                    new Recovery(1, "kill", "kill -9 of node-1", true, 2_000_000_000L),
+                    history.judged().recoveries().getFirst());
+        }
+    }
+
+    @Test
     void ofFaultsTogetherEachIsFeltFromItsOwnBegin() throws IOException {
         HistoryBuilder history =
                 pair().sends("pub", 1, 0, T, 1)
