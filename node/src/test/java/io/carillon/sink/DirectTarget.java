@@ -41,6 +41,10 @@ final class DirectTarget implements AutoCloseable {
 
     /** Writes one batch. */
     String write(String... payloads) throws RecordRefused, IOException {
+        return writeQueuedAt(System.currentTimeMillis(), payloads);
+    }
+
+    String writeQueuedAt(long millis, String... payloads) throws RecordRefused, IOException {
         List<SinkMessage> batch = new ArrayList<>();
         for (String payload : payloads) {
             Message message = Message.of(Topic.of("a"), payload.getBytes(UTF_8));
@@ -55,7 +59,7 @@ final class DirectTarget implements AutoCloseable {
                                     null,
                                     message,
                                     0),
-                            System.currentTimeMillis()));
+                            millis));
         }
         return target.write(batch);
     }

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.sink.api.RecordRefused;
+import io.carillon.sink.api.RecordRefused.Blame;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,16 +141,20 @@ final class KafkaSinkIT {
     }
 
     @Test
-    void recordsThatAreTooOldDoNotBlockTheSink() throws Exception {
-        kafka.create("fresh", Map.of("message.timestamp.before.max.ms", "1"));
-        kafka.create("any", Map.of());
-        start("", "topics=m/+", "kafka.topic=${topic[1]}");
-        node.publishBatch("stream", "m/fresh", Stream.of(1, 2));
-        node.publish("m/any", "good");
-        assertEquals(List.of("good"), values("any", 1));
-        assertTrue(
-                SinkNode.property(node.deadLetters(2).getLast(), "reason")
-                        .contains("out of range"));
+    void aRecordThatIsTooOldIsRefusedAndTheNextIsWritten() throws Exception {
+        kafka.create("fresh", Map.of("message.timestamp.before.max.ms", "3600000"));
+        try (DirectTarget target =
+                new DirectTarget("kafka.servers=" + kafka.address(), "kafka.topic=fresh")) {
+            assertEquals(
+                    Blame.LIKELY,
+                    assertThrows(RecordRefused.class, () -> target.writeQueuedAt(1, "a", "b"))
+                            .blame());
+            assertEquals(
+                    Blame.LIKELY,
+                    assertThrows(RecordRefused.class, () -> target.writeQueuedAt(1, "a")).blame());
+            target.write("good");
+        }
+        assertEquals(List.of("good"), values("fresh", 1));
     }
 
     @Test
