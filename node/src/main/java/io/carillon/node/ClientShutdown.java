@@ -19,9 +19,12 @@ final class ClientShutdown implements AutoCloseable {
     private static final long STEP_MILLIS = 100;
     private static final int STEP_CONNECTIONS_MIN = 500;
 
+/** In a cluster, each disconnect costs the other nodes a will and a reconnect. */
+private static final int CLUSTER_STEP_CONNECTIONS_MIN = 40;
+
     private final ConnectionFactory connections;
     private final EventLoopGroup loops;
-    private final long stepsMax;
+    private final long stepsMax; private int stepMin = STEP_CONNECTIONS_MIN;
 
     /**
      * A departure that is yet to begin.
@@ -34,15 +37,21 @@ final class ClientShutdown implements AutoCloseable {
         this.stepsMax = Math.max(1, timeoutMillis / 2 / STEP_MILLIS);
     }
 
-    /** Returns once all clients are gone, or half of the time is over. */
+    /** Runs the handover of shards, then lowers the pace as far as the remaining time allows. */
+void paceAfter(Runnable handover, long budgetMillis) { long start = System.nanoTime(); handover.run(); long millisLeft = budgetMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+long steps = Math.max(1, Math.min(stepsMax * 3 / 4, millisLeft / 2 / STEP_MILLIS));
+stepMin = Math.clamp(Math.ceilDiv(connections.openConnections(), steps), CLUSTER_STEP_CONNECTIONS_MIN, STEP_CONNECTIONS_MIN);
+}
+
+/** Returns once all clients are gone, or half of the time is over. */
     @Override
     public void close() {
         int clients = connections.openConnections();
         if (clients == 0) {
             return;
         }
-        int atOnce = Math.max(STEP_CONNECTIONS_MIN, Math.ceilDiv(clients, (int) stepsMax));
-        LOG.info("sending {} clients away, {} each {} ms", clients, atOnce, STEP_MILLIS);
+        int atOnce = Math.max(stepMin, Math.ceilDiv(clients, (int) stepsMax));
+        LOG.info("disconnecting {} clients, {} every {} ms", clients, atOnce, STEP_MILLIS);
         CountDownLatch gone = new CountDownLatch(1);
         Future<?> steps =
                 loops.scheduleAtFixedRate(

@@ -85,7 +85,10 @@ final class Shard implements ShardMachine<ShardRecord> {
         return opened;
     }
 
-    private void complete(CompletableFuture<Void> opened) {
+    /** See {@link LoadWarmUp}. Any thread. */
+void warmUp() { site.loop().offer(() -> LoadWarmUp.run(site)); }
+
+private void complete(CompletableFuture<Void> opened) {
         if (loadFailure == null) {
             opened.complete(null);
         } else {

@@ -149,7 +149,10 @@ public final class Shards implements SessionOwner, RetainedSource {
         shards[number].post(_ -> task.run(), task);
     }
 
-    /** Whether queues and retained messages may grow. */
+    /** Prepares this process for a fast first load, using an open replica. */
+public void warmUp(int number) { shards[number].warmUp(); }
+
+/** Whether queues and retained messages may grow. */
     public DiskSpace diskSpace() {
         return diskSpace;
     }

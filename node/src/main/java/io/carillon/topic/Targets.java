@@ -17,7 +17,7 @@ public final class Targets {
     /** Nobody. */
     public static final Targets NONE = new Targets(new Target[0]);
 
-    private static final int LEAF_MAX = 128;
+    private static final int LEAF_MAX = 64;
     private static final int BRANCH_SIZE_MIN = 32;
     private static final int BITS = 3;
     private static final int WIDTH = 1 << BITS;

@@ -15,7 +15,9 @@ import java.util.function.Predicate;
 
 /** Takes a fleet through a run. Called by the run's thread; the clients run on the event loop. */
 public final class Fleet {
-    private static final int BACKENDS = 8;
+    /** Enough that the shards of any node have some: only then does a PUBACK wait for a failover. */
+private static final int BACKENDS = 32;
+
     private static final int WARM_UP_WINDOW = 1_000;
     private static final int TICK_MILLIS = 10;
     private static final int POLL_MILLIS = 250;

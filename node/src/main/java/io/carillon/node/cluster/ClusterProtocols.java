@@ -255,7 +255,7 @@ final class ClusterProtocols {
                         leaderships.leaders(),
                         others,
                         scaling::fit,
-                        health,
+                        health, traffic.sessions()::allShardsServe,
                         new PacedTransfers(host, leaderships.leaders(), traffic.shards())));
         scaling.start(bootstrapRecord.founders());
         readiness.founded(scaling, interest);

@@ -1,5 +1,6 @@
 package io.carillon.peers.route;
 
+import io.carillon.loop.ThreadLoop;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import java.util.Queue;
@@ -40,7 +41,8 @@ final class Mailbox {
     void add(Runnable call) {
         calls.add(call);
         if (!posted.get() && posted.compareAndSet(false, true)) {
-            loop.execute(this::run);
+// One wake-up for all the filters of a slice, and none inside the trie's lock.
+ThreadLoop.afterTask(() -> loop.offer(this::run));
         }
     }
 

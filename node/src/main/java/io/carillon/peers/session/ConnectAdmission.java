@@ -1,5 +1,6 @@
 package io.carillon.peers.session;
 
+import java.util.Collections;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.util.HashSet;
@@ -14,20 +15,23 @@ import java.util.function.Consumer;
  * Bounded by the listeners' connections. On the cluster loop.
  */
 final class ConnectAdmission {
-    /** A CONNECT may wait seconds for a takeover without costing work; it must not block others. */
-    private static final long STALL_MILLIS = 500;
+    /** A CONNECT that stays unanswered for a whole tick shows a backlog, and halves the window. */
+private static final long TICK_MILLIS = 100;
 
-    private final Loop loop;
-    private final int window;
+/** CONNECTs may wait seconds for a takeover without costing work; they must not block others. */
+private static final int SILENT_TICKS_MAX = 10;
+
+    private final Loop loop; private final FailoverPriority priority;
+    private final int windowMax;
     private final long waitMillisMax;
     private final Consumer<Connection> admit;
     private final LinkedHashMap<Connection, Loop.Timer> queued = new LinkedHashMap<>();
     private final Set<Connection> inFlight = new HashSet<>();
-    private boolean watching;
+    private boolean watching; private int window; private int silentTicks;
 
-    ConnectAdmission(Loop loop, int window, long waitMillisMax, Consumer<Connection> admit) {
-        this.loop = loop;
-        this.window = window;
+    ConnectAdmission(Loop loop, FailoverPriority priority, int window, long waitMillisMax, Consumer<Connection> admit) {
+        this.loop = loop; this.priority = priority;
+        this.window = window; this.windowMax = window;
         this.waitMillisMax = waitMillisMax;
         this.admit = admit;
     }
@@ -43,11 +47,11 @@ final class ConnectAdmission {
 
     private void start(Connection connection) {
         inFlight.add(connection);
-        connection.onAnswer = () -> answered(connection);
+        connection.onAnswer = () -> priority.runAfterFailover(() -> answered(connection));
         admit.accept(connection);
     }
 
-    private void answered(Connection connection) {
+    private void answered(Connection connection) { silentTicks = 0;
         if (inFlight.remove(connection) && !queued.isEmpty()) {
             loop.execute(this::fillWindow);
         }
@@ -62,20 +66,19 @@ final class ConnectAdmission {
     }
 
     private void watch() {
-        if (watching || queued.isEmpty()) {
-            return;
-        }
+        if (watching) { return; }
         watching = true;
-        Set<Connection> stalled = Set.copyOf(inFlight);
-        loop.schedule(
-                STALL_MILLIS,
-                () -> {
-                    watching = false;
-                    inFlight.removeAll(stalled);
-                    fillWindow();
-                    watch();
-                });
-    }
+        Set<Connection> earlier = Set.copyOf(inFlight);
+loop.schedule(TICK_MILLIS, () -> priority.runAfterFailover(() -> tick(earlier))); }
+
+private void tick(Set<Connection> earlier) {
+watching = false;
+if (Collections.disjoint(inFlight, earlier)) { window = Math.min(windowMax, window + 1); }
+else if (++silentTicks < SILENT_TICKS_MAX) { window = Math.max(1, window / 2); }
+else { silentTicks = 0; window = windowMax; inFlight.clear(); }
+fillWindow();
+if (!queued.isEmpty() || window < windowMax) { watch(); }
+}
 
     private void reject(Connection connection) {
         queued.remove(connection);

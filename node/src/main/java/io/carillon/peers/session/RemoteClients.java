@@ -46,11 +46,11 @@ final class RemoteClients {
 
     private boolean retrying;
 
-    RemoteClients(Peers peers, Shards shards, Loop loop) {
+    RemoteClients(Peers peers, Shards shards, Loop loop, FailoverPriority priority) {
         this.peers = peers;
         this.shards = shards;
         this.loop = loop;
-        this.vanished = new VanishedConnections(shards, loop);
+        this.vanished = new VanishedConnections(shards, loop, priority);
     }
 
     // What the node of a connection says.

@@ -13,7 +13,7 @@ import java.util.SequencedSet;
  * messages of connected clients. On the cluster loop. Bounded by those nodes' connections.
  */
 final class VanishedConnections {
-    private static final int SLICE_CONNECTIONS = 16;
+    private static final int SLICE_CONNECTIONS = 8;
 
     /** A connection's identity at its shard, whatever number its node gives it. */
     record AttachmentKey(String clientId, long attachment) {
@@ -23,12 +23,12 @@ final class VanishedConnections {
     }
 
     private final Shards shards;
-    private final Loop loop;
+    private final Loop loop; private final FailoverPriority priority;
 
     /** A shard is listed while its next slice is scheduled. */
     private final Map<Integer, LinkedHashSet<AttachmentKey>> byShard = new HashMap<>();
 
-    VanishedConnections(Shards shards, Loop loop) {
+    VanishedConnections(Shards shards, Loop loop, FailoverPriority priority) { this.priority = priority;
         this.shards = shards;
         this.loop = loop;
     }
@@ -60,9 +60,8 @@ final class VanishedConnections {
             return;
         }
         for (int i = 0; i < SLICE_CONNECTIONS && !pending.isEmpty(); i++) {
-            AttachmentKey next = pending.removeFirst();
-            shards.execute(next.clientId(), next.attachment(), new Detach(false, -1));
+            AttachmentKey key = pending.removeFirst(); shards.execute(key.clientId(), key.attachment(), new Detach(false, -1));
         }
-        shards.runAfterQueued(shard, () -> loop.offer(() -> endSlice(shard, pending)));
+        Runnable next = () -> priority.runAfterFailover(() -> endSlice(shard, pending)); shards.runAfterQueued(shard, () -> loop.offer(next));
     }
 }

@@ -8,11 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The next deadlines of sessions: a will to publish, a session to end. On the shard's loop. */
 final class Deadlines {
-    private record Deadline(long atMillis, String clientId) {}
+    private record Deadline(long atMillis, String clientId) implements Comparable<Deadline> { @Override public int compareTo(Deadline other) { return atMillis == other.atMillis ? clientId.compareTo(other.clientId) : Long.compare(atMillis, other.atMillis); } }
 
     private final TreeSet<Deadline> order =
-            new TreeSet<>(
-                    Comparator.comparingLong(Deadline::atMillis).thenComparing(Deadline::clientId));
+            new TreeSet<>();
     private final Map<String, Deadline> byClient = new HashMap<>();
 
     /** Sets the one deadline of a client, or clears it with {@link Long#MAX_VALUE}. */

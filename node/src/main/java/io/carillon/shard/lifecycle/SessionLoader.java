@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Loads the stored sessions of a shard in slices when a leadership begins. Opens no queue. */
 public final class SessionLoader {
-    private final ShardContext shard;
+    // Clients wait for the load, so it gets most of a busy loop's time.
+private static final int SLICE_PAGES = 8; private static final long SLICE_MILLIS = 100;
+
+private final ShardContext shard;
     private final Sessions sessions;
 
     /** Each reads one page, and returns true if it has more. */
@@ -40,11 +43,11 @@ public final class SessionLoader {
         phases.add(() -> state.exchanges(this::restoreTo));
     }
 
-    /** Loads one page; returns true if more are left. */
-    public boolean loadSlice() {
-        if (!phases.element().getAsBoolean()) {
-            phases.remove();
-        }
+    /** Loads the next pages; returns true if more are left. */
+public boolean loadSlice() {
+long endMillis = shard.clock().millis() + SLICE_MILLIS;
+for (int pages = 0; pages < SLICE_PAGES && shard.clock().millis() < endMillis; pages++) {
+if (!phases.element().getAsBoolean()) { phases.remove(); break; } }
         if (phases.isEmpty()) {
             loaded = Map.of();
         }

@@ -1,5 +1,6 @@
 package io.carillon.node.cluster.leaders;
 
+import java.util.function.BooleanSupplier;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ownership.Drain;
 import io.carillon.cluster.ownership.DrainReport;
@@ -35,7 +36,7 @@ public final class LeadershipHandover {
     private final Leaders leaders;
     private final OtherMembers others;
     private final Supplier<Set<NodeId>> fit;
-    private final HealthProtocol health;
+    private final HealthProtocol health; private final BooleanSupplier allShardsServe;
     private final Transfers paced;
     private final Stability stability = new Stability();
     private final LeaderBalanceLoop balance;
@@ -52,8 +53,7 @@ public final class LeadershipHandover {
             Leaders leaders,
             OtherMembers others,
             Supplier<Set<NodeId>> fit,
-            HealthProtocol health,
-            Transfers paced) {
+            HealthProtocol health, BooleanSupplier allShardsServe, Transfers paced) { this.allShardsServe = allShardsServe;
         this.self = self;
         this.host = host;
         this.leaders = leaders;
@@ -97,7 +97,7 @@ public final class LeadershipHandover {
         Set<NodeId> serving = others.fit();
         serving.removeIf(node -> !health.canLead(node));
         return stability.check(host.monotonicMillis().getAsLong(), leaders.all(), serving)
-                && health.canLead(self)
+                && health.canLead(self) && allShardsServe.getAsBoolean()
                 && !host.log().isUnstable();
     }
 

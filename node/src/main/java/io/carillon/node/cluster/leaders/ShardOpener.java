@@ -1,5 +1,6 @@
 package io.carillon.node.cluster.leaders;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
@@ -22,7 +23,7 @@ public final class ShardOpener {
     private final RaftLog<?> log;
     private final Shards shards;
     private final Loop loop;
-    private final Consumer<Throwable> failed;
+    private final Consumer<Throwable> failed; private final AtomicBoolean warm = new AtomicBoolean();
 
     /** Those that are being opened: the log asks for them until they are. */
     private final Set<ShardId> opening = new HashSet<>();
@@ -59,7 +60,7 @@ public final class ShardOpener {
                 opening.add(shard);
                 watch(
                         shard,
-                        founds ? open(shard) : log.prefetch(shard).thenCompose(_ -> open(shard)));
+                        founds ? open(shard) : log.prefetch(shard).thenCompose(_ -> reopen(shard)));
             }
         }
         shards.begin();
@@ -78,7 +79,9 @@ public final class ShardOpener {
         return shards.open(shard.number());
     }
 
-    private void watch(ShardId shard, CompletableFuture<Void> opened) {
+    private CompletableFuture<Void> reopen(ShardId shard) { return open(shard).thenRun(() -> { if (!warm.getAndSet(true)) { shards.warmUp(shard.number()); } }); }
+
+private void watch(ShardId shard, CompletableFuture<Void> opened) {
         opened.whenComplete((_, _) -> loop.execute(() -> opening.remove(shard)))
                 .exceptionally(
                         failure -> {

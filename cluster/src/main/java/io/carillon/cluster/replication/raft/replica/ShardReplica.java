@@ -185,7 +185,8 @@ public final class ShardReplica<R> {
             // Each survivor goes first for its share of the shards, so they share the loading.
             List<Voter> survivors =
                     generation.voters().stream().filter(each -> !each.equals(leader)).toList();
-            Voter first = survivors.get(group.shard().number() % survivors.size());
+            // The remainder alone would put a survivor's share on one of its loops.
+int shard = group.shard().number(); Voter first = survivors.get((shard + shard / survivors.size()) % survivors.size());
             parts.node().suspectLeader(generation.indexOf(first) == parts.node().self().number());
         }
     }
