@@ -109,12 +109,12 @@ final class ManagedProcess {
 
     /** Stops it by SIGSTOP: it is there and does nothing. */
     void pause() throws CompareException, InterruptedException {
-        Shell.run("kill", "-STOP", Long.toString(pid()));
+        Signals.send(running(), Signals.STOP);
     }
 
     /** Lets it go on by SIGCONT. */
     void resume() throws CompareException, InterruptedException {
-        Shell.run("kill", "-CONT", Long.toString(pid()));
+        Signals.send(running(), Signals.CONT);
     }
 
     /** Ends it by SIGKILL, without waiting for that. */

@@ -252,8 +252,18 @@ public final class Broker implements AutoCloseable {
 
         // Clients.
         long timeoutMillis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
-        ClientShutdown shutdown = parts.add("connections", new ClientShutdown(connections, ioLoops.group(), timeoutMillis));
-if (!(deployment instanceof Standalone)) { parts.add("leaderships", () -> shutdown.paceAfter(deployment::drain, timeoutMillis - config.get(NodeKeys.SHUTDOWN_DELAY))); }
+        ClientShutdown shutdown =
+                parts.add(
+                        "connections",
+                        new ClientShutdown(connections, ioLoops.group(), timeoutMillis));
+        if (!(deployment instanceof Standalone)) {
+            parts.add(
+                    "leaderships",
+                    () ->
+                            shutdown.paceAfter(
+                                    deployment::drain,
+                                    timeoutMillis - config.get(NodeKeys.SHUTDOWN_DELAY)));
+        }
         Map<String, ListenerInfo> infos =
                 config.listeners().values().stream()
                         .collect(

@@ -19,12 +19,13 @@ final class ClientShutdown implements AutoCloseable {
     private static final long STEP_MILLIS = 100;
     private static final int STEP_CONNECTIONS_MIN = 500;
 
-/** In a cluster, each disconnect costs the other nodes a will and a reconnect. */
-private static final int CLUSTER_STEP_CONNECTIONS_MIN = 40;
+    /** In a cluster, each disconnect costs the other nodes a will and a reconnect. */
+    private static final int CLUSTER_STEP_CONNECTIONS_MIN = 40;
 
     private final ConnectionFactory connections;
     private final EventLoopGroup loops;
-    private final long stepsMax; private int stepMin = STEP_CONNECTIONS_MIN;
+    private final long stepsMax;
+    private int stepMin = STEP_CONNECTIONS_MIN;
 
     /**
      * A departure that is yet to begin.
@@ -38,12 +39,19 @@ private static final int CLUSTER_STEP_CONNECTIONS_MIN = 40;
     }
 
     /** Runs the handover of shards, then lowers the pace as far as the remaining time allows. */
-void paceAfter(Runnable handover, long budgetMillis) { long start = System.nanoTime(); handover.run(); long millisLeft = budgetMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-long steps = Math.max(1, Math.min(stepsMax * 3 / 4, millisLeft / 2 / STEP_MILLIS));
-stepMin = Math.clamp(Math.ceilDiv(connections.openConnections(), steps), CLUSTER_STEP_CONNECTIONS_MIN, STEP_CONNECTIONS_MIN);
-}
+    void paceAfter(Runnable handover, long budgetMillis) {
+        long start = System.nanoTime();
+        handover.run();
+        long millisLeft = budgetMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        long steps = Math.max(1, Math.min(stepsMax * 3 / 4, millisLeft / 2 / STEP_MILLIS));
+        stepMin =
+                Math.clamp(
+                        Math.ceilDiv(connections.openConnections(), steps),
+                        CLUSTER_STEP_CONNECTIONS_MIN,
+                        STEP_CONNECTIONS_MIN);
+    }
 
-/** Returns once all clients are gone, or half of the time is over. */
+    /** Returns once all clients are gone, or half of the time is over. */
     @Override
     public void close() {
         int clients = connections.openConnections();

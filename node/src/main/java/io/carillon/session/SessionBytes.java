@@ -49,7 +49,11 @@ public final class SessionBytes {
 
     /** A subscription of any session. */
     public static long of(TopicFilter filter) {
-        String pattern = filter.pattern(); long levels = 1; for (int at = pattern.indexOf('/'); at >= 0; at = pattern.indexOf('/', at + 1)) { levels++; }
+        String pattern = filter.pattern();
+        long levels = 1;
+        for (int at = pattern.indexOf('/'); at >= 0; at = pattern.indexOf('/', at + 1)) {
+            levels++;
+        }
         return SUBSCRIPTION_BYTES + LEVEL_BYTES * levels + bytes(filter.text());
     }
 

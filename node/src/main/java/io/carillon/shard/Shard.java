@@ -86,9 +86,11 @@ final class Shard implements ShardMachine<ShardRecord> {
     }
 
     /** See {@link LoadWarmUp}. Any thread. */
-void warmUp() { site.loop().offer(() -> LoadWarmUp.run(site)); }
+    void warmUp() {
+        site.loop().offer(() -> LoadWarmUp.run(site));
+    }
 
-private void complete(CompletableFuture<Void> opened) {
+    private void complete(CompletableFuture<Void> opened) {
         if (loadFailure == null) {
             opened.complete(null);
         } else {

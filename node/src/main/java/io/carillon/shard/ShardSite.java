@@ -55,12 +55,29 @@ record ShardSite(
         ShardMetrics metrics) {
 
     /** The same shard with a trie and counters of its own: what is loaded there affects nothing. */
-ShardSite scratch() {
-ShardMetrics unused = new ShardMetrics();
-return new ShardSite(number, deliveryLoop, loop, clock, log, views, new TopicTrie(), RouteAnnouncer.NONE, publisher, shardCount, new SessionQuota(settings.sessions(), unused.sessionBytes), diskSpace, rights, watcher, retained, settings, unused);
-}
+    ShardSite scratch() {
+        ShardMetrics unused = new ShardMetrics();
+        return new ShardSite(
+                number,
+                deliveryLoop,
+                loop,
+                clock,
+                log,
+                views,
+                new TopicTrie(),
+                RouteAnnouncer.NONE,
+                publisher,
+                shardCount,
+                new SessionQuota(settings.sessions(), unused.sessionBytes),
+                diskSpace,
+                rights,
+                watcher,
+                retained,
+                settings,
+                unused);
+    }
 
-/** What the parts of a leadership share, new for each. */
+    /** What the parts of a leadership share, new for each. */
     ShardContext context(Epoch epoch, Executor inbox) {
         StoreView store = views.apply(number);
         Journal journal =

@@ -150,9 +150,11 @@ public final class Shards implements SessionOwner, RetainedSource {
     }
 
     /** Prepares this process for a fast first load, using an open replica. */
-public void warmUp(int number) { shards[number].warmUp(); }
+    public void warmUp(int number) {
+        shards[number].warmUp();
+    }
 
-/** Whether queues and retained messages may grow. */
+    /** Whether queues and retained messages may grow. */
     public DiskSpace diskSpace() {
         return diskSpace;
     }
@@ -196,6 +198,11 @@ public void warmUp(int number) { shards[number].warmUp(); }
     /** How many shards there are. */
     public int count() {
         return shards.length;
+    }
+
+    /** The mean number of persistent sessions in the shards led here. */
+    public long sessionsPerShard() {
+        return metrics.sessions.get() / Math.max(1, metrics.shardsLed.get());
     }
 
     public ShardMetrics metrics() {
@@ -339,7 +346,7 @@ public void warmUp(int number) { shards[number].warmUp(); }
         return number(key, shards.length);
     }
 
-    static int number(String key, int count) {
+    public static int number(String key, int count) {
         int hash = key.hashCode() * 0x9E3779B9;
         return Math.floorMod(hash ^ hash >>> 16, count);
     }

@@ -291,7 +291,8 @@ class LeadershipChangeTest {
         assertTrue(mostSubscriptionsChangedByOneTask() <= 512);
         assertEquals(0, trie.subscriptionCount());
         log.win();
-        TestNode.TestReceipt early = handOut(); assertTrue(mostSubscriptionsChangedByOneTask() <= 4_096);
+        TestNode.TestReceipt early = handOut();
+        assertTrue(mostSubscriptionsChangedByOneTask() <= 4_096);
         run();
         assertEquals(ReasonCode.SUCCESS, early.outcome());
         assertEquals(6_000, metrics.queued.sum());

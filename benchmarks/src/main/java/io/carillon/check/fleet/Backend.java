@@ -7,12 +7,16 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
+import io.carillon.shard.Shards;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** A consumer of the devices' reports and wills. */
 final class Backend extends FleetClient {
+    /** One in each shard of a default cluster, so that PUBACKs wait for every failover. */
+    static final int COUNT = 16;
+
     private static final SubscriptionOptions LIVE_ONLY =
             new SubscriptionOptions(QoS.AT_LEAST_ONCE, false, false, RetainHandling.NEVER);
 
@@ -29,11 +33,20 @@ final class Backend extends FleetClient {
             FleetTopics topics,
             ReportLedger reports,
             WillTracker wills) {
-        super(context, topics.prefix() + "-backend-" + number, MqttVersion.V5, homeNode);
+        super(context, idInShard(topics, number), MqttVersion.V5, homeNode);
         this.shared = shared;
         this.topics = topics;
         this.reports = reports;
         this.wills = wills;
+    }
+
+    private static String idInShard(FleetTopics topics, int shard) {
+        for (int i = 0; ; i++) {
+            String id = topics.prefix() + "-backend-" + i;
+            if (Shards.number(id, COUNT) == shard) {
+                return id;
+            }
+        }
     }
 
     @Override

@@ -15,8 +15,6 @@ import java.util.function.Predicate;
 
 /** Takes a fleet through a run. Called by the run's thread; the clients run on the event loop. */
 public final class Fleet {
-    /** Enough that the shards of any node have some: only then does a PUBACK wait for a failover. */
-private static final int BACKENDS = 32;
 
     private static final int WARM_UP_WINDOW = 1_000;
     private static final int TICK_MILLIS = 10;
@@ -53,7 +51,7 @@ private static final int BACKENDS = 32;
         for (int i = 0; i < size.devices(); i++) {
             devices.add(new Device(context, i, i % nodes, topics, reports, wills));
         }
-        for (int i = 0; i < (shared ? BACKENDS : 1); i++) {
+        for (int i = 0; i < (shared ? Backend.COUNT : 1); i++) {
             // Not on the last node, which the failover test takes down.
             int home = i % Math.max(1, nodes - 1);
             backends.add(new Backend(context, i, home, shared, topics, reports, wills));

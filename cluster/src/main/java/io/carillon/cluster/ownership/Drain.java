@@ -48,6 +48,7 @@ public final class Drain {
     private final Map<ShardId, String> reasons = new HashMap<>();
     private final CompletableFuture<DrainReport> done = new CompletableFuture<>();
     private long startMillis;
+    private int total;
 
     /**
      * A drain that is to be started.
@@ -110,7 +111,8 @@ public final class Drain {
     /** The schedule spreads the transfers over half of the time; the rest is a reserve. */
     private boolean isBehind(int left) {
         long elapsed = clock.millis() - startMillis;
-        return 2 * elapsed * (moved.size() + left) >= settings.millisMax() * (moved.size() + 1);
+        total = Math.max(total, moved.size() + left); // one that is still loading is in neither
+        return 2 * elapsed * total >= settings.millisMax() * (total - left + 1);
     }
 
     /** What is left, the least tried first. */

@@ -83,7 +83,7 @@ public record TopicFilter(String text, @Nullable String group, String pattern) {
                 throw new InvalidTopic("'#' must be the last level and fill it: " + pattern);
             }
         }
-        if (length > 65_535 || pattern.getBytes(StandardCharsets.UTF_8).length > 65_535) {
+        if (!fits(pattern, 65_535)) {
             throw new InvalidTopic("a topic filter has at most 65,535 bytes");
         }
     }

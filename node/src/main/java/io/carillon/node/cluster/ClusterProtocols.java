@@ -255,7 +255,9 @@ final class ClusterProtocols {
                         leaderships.leaders(),
                         others,
                         scaling::fit,
-                        health, traffic.sessions()::allShardsServe,
+                        health,
+                        traffic.sessions()::allShardsServe,
+                        traffic.shards()::sessionsPerShard,
                         new PacedTransfers(host, leaderships.leaders(), traffic.shards())));
         scaling.start(bootstrapRecord.founders());
         readiness.founded(scaling, interest);

@@ -1,8 +1,8 @@
 package io.carillon.peers.route;
 
-import io.carillon.loop.ThreadLoop;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
+import io.carillon.loop.ThreadLoop;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,8 +41,8 @@ final class Mailbox {
     void add(Runnable call) {
         calls.add(call);
         if (!posted.get() && posted.compareAndSet(false, true)) {
-// One wake-up for all the filters of a slice, and none inside the trie's lock.
-ThreadLoop.afterTask(() -> loop.offer(this::run));
+            // One wake-up for all the filters of a slice, and none inside the trie's lock.
+            ThreadLoop.afterTask(() -> loop.offer(this::run));
         }
     }
 

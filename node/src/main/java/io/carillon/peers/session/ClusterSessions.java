@@ -31,7 +31,8 @@ public final class ClusterSessions implements SessionOwner {
     private final LocalClients localClients;
     private final RemoteClients remoteClients;
     private final ReattachRounds reattachRounds;
-    private final ReattachAudit audit; private final FailoverPriority priority;
+    private final ReattachAudit audit;
+    private final FailoverPriority priority;
 
     /**
      * The sessions of a node.
@@ -52,18 +53,28 @@ public final class ClusterSessions implements SessionOwner {
         this.peers = peers;
         this.shards = shards;
         this.loop = loop;
-        this.priority = new FailoverPriority(loop, this::allShardsServe); this.localClients =
-                new LocalClients(peers, leaders, shards, loop, priority, connectMillis, firstNumber);
+        this.priority = new FailoverPriority(loop, this::allShardsServe);
+        this.localClients =
+                new LocalClients(
+                        peers, leaders, shards, loop, priority, connectMillis, firstNumber);
         this.remoteClients = new RemoteClients(peers, shards, loop, priority);
         this.reattachRounds = new ReattachRounds(peers, leaders, loop, localClients);
-        
+
         leaders.listen((shard, _) -> localClients.leaderChanged(shard));
         this.audit = new ReattachAudit(peers, leaders, shards, loop, localClients);
         leaders.listen((shard, _) -> reattachRounds.answer(shard));
-        leaders.listen((shard, _) -> audit.doubt(shard)); localClients.onAnnounced(shard -> { reattachRounds.answer(shard); audit.announced(shard); }); }
+        leaders.listen((shard, _) -> audit.doubt(shard));
+        localClients.onAnnounced(
+                shard -> {
+                    reattachRounds.answer(shard);
+                    audit.announced(shard);
+                });
+    }
 
-/** True if no shard lacks a leader or is still loading. */
-public boolean allShardsServe() { return audit.isSettled(); }
+    /** True if no shard lacks a leader or is still loading. */
+    public boolean allShardsServe() {
+        return audit.isSettled();
+    }
 
     // The other nodes' side. On the cluster loop.
 
@@ -98,7 +109,8 @@ public boolean allShardsServe() { return audit.isSettled(); }
      */
     public Runnable lost(NodeId node) {
         loop.assertInside();
-        Collection<RemoteClientChannel> lost = remoteClients.lost(node); priority.nodeLost();
+        Collection<RemoteClientChannel> lost = remoteClients.lost(node);
+        priority.nodeLost();
         localClients.left(node);
         return () -> {
             remoteClients.gone(node, lost);

@@ -1,8 +1,8 @@
 package io.carillon.peers.session;
 
-import java.util.Collections;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,22 +16,34 @@ import java.util.function.Consumer;
  */
 final class ConnectAdmission {
     /** A CONNECT that stays unanswered for a whole tick shows a backlog, and halves the window. */
-private static final long TICK_MILLIS = 100;
+    private static final long TICK_MILLIS = 100;
 
-/** CONNECTs may wait seconds for a takeover without costing work; they must not block others. */
-private static final int SILENT_TICKS_MAX = 10;
+    /**
+     * CONNECTs may wait seconds for a takeover without costing work; they must not block others.
+     */
+    private static final int SILENT_TICKS_MAX = 10;
 
-    private final Loop loop; private final FailoverPriority priority;
+    private final Loop loop;
+    private final FailoverPriority priority;
     private final int windowMax;
     private final long waitMillisMax;
     private final Consumer<Connection> admit;
     private final LinkedHashMap<Connection, Loop.Timer> queued = new LinkedHashMap<>();
     private final Set<Connection> inFlight = new HashSet<>();
-    private boolean watching; private int window; private int silentTicks;
+    private boolean watching;
+    private int window;
+    private int silentTicks;
 
-    ConnectAdmission(Loop loop, FailoverPriority priority, int window, long waitMillisMax, Consumer<Connection> admit) {
-        this.loop = loop; this.priority = priority;
-        this.window = window; this.windowMax = window;
+    ConnectAdmission(
+            Loop loop,
+            FailoverPriority priority,
+            int window,
+            long waitMillisMax,
+            Consumer<Connection> admit) {
+        this.loop = loop;
+        this.priority = priority;
+        this.window = window;
+        this.windowMax = window;
         this.waitMillisMax = waitMillisMax;
         this.admit = admit;
     }
@@ -51,7 +63,8 @@ private static final int SILENT_TICKS_MAX = 10;
         admit.accept(connection);
     }
 
-    private void answered(Connection connection) { silentTicks = 0;
+    private void answered(Connection connection) {
+        silentTicks = 0;
         if (inFlight.remove(connection) && !queued.isEmpty()) {
             loop.execute(this::fillWindow);
         }
@@ -66,19 +79,30 @@ private static final int SILENT_TICKS_MAX = 10;
     }
 
     private void watch() {
-        if (watching) { return; }
+        if (watching) {
+            return;
+        }
         watching = true;
         Set<Connection> earlier = Set.copyOf(inFlight);
-loop.schedule(TICK_MILLIS, () -> priority.runAfterFailover(() -> tick(earlier))); }
+        loop.schedule(TICK_MILLIS, () -> priority.runAfterFailover(() -> tick(earlier)));
+    }
 
-private void tick(Set<Connection> earlier) {
-watching = false;
-if (Collections.disjoint(inFlight, earlier)) { window = Math.min(windowMax, window + 1); }
-else if (++silentTicks < SILENT_TICKS_MAX) { window = Math.max(1, window / 2); }
-else { silentTicks = 0; window = windowMax; inFlight.clear(); }
-fillWindow();
-if (!queued.isEmpty() || window < windowMax) { watch(); }
-}
+    private void tick(Set<Connection> earlier) {
+        watching = false;
+        if (Collections.disjoint(inFlight, earlier)) {
+            window = Math.min(windowMax, window + 1);
+        } else if (++silentTicks < SILENT_TICKS_MAX) {
+            window = Math.max(1, window / 2);
+        } else {
+            silentTicks = 0;
+            window = windowMax;
+            inFlight.clear();
+        }
+        fillWindow();
+        if (!queued.isEmpty() || window < windowMax) {
+            watch();
+        }
+    }
 
     private void reject(Connection connection) {
         queued.remove(connection);

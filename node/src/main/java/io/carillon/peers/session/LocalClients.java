@@ -50,7 +50,9 @@ final class LocalClients implements LocalLeaderLink.Listener {
             Peers peers,
             ShardLeaders leaders,
             Shards shards,
-            Loop loop, FailoverPriority priority, long connectMillis,
+            Loop loop,
+            FailoverPriority priority,
+            long connectMillis,
             long firstNumber) {
         this.peers = peers;
         this.shards = shards;
@@ -61,7 +63,8 @@ final class LocalClients implements LocalLeaderLink.Listener {
         int window = Math.max(SHARD_CONNECTS_MIN, CONNECTS_IN_FLIGHT / leaders.count());
         for (int shard = 0; shard < leaders.count(); shard++) {
             // An admitted CONNECT has half its timeout left, so the work on it is not wasted.
-            admissions.add(new ConnectAdmission(loop, priority, window, connectMillis / 2, this::admit));
+            admissions.add(
+                    new ConnectAdmission(loop, priority, window, connectMillis / 2, this::admit));
         }
     }
 

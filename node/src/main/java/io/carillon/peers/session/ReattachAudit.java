@@ -84,13 +84,21 @@ final class ReattachAudit {
         return open.isEmpty();
     }
 
-    /** True if every shard has a leader that has loaded it and confirmed this node's connections. */
-boolean isSettled() { return open.isEmpty(); }
+    /**
+     * True if every shard has a leader that has loaded it and confirmed this node's connections.
+     */
+    boolean isSettled() {
+        return open.isEmpty();
+    }
 
-/** All connections of the shard are announced, so its leader can be asked. */
-void announced(int shard) { if (Asked.NOBODY.equals(open.get(shard))) { ask(shard); } }
+    /** All connections of the shard are announced, so its leader can be asked. */
+    void announced(int shard) {
+        if (Asked.NOBODY.equals(open.get(shard))) {
+            ask(shard);
+        }
+    }
 
-private void ask(int shard) {
+    private void ask(int shard) {
         NodeId leader = leaders.leader(shard);
         if (leader == null || !localClients.announceAll(shard)) {
             open.put(shard, Asked.NOBODY);

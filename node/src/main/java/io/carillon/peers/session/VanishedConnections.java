@@ -23,12 +23,14 @@ final class VanishedConnections {
     }
 
     private final Shards shards;
-    private final Loop loop; private final FailoverPriority priority;
+    private final Loop loop;
+    private final FailoverPriority priority;
 
     /** A shard is listed while its next slice is scheduled. */
     private final Map<Integer, LinkedHashSet<AttachmentKey>> byShard = new HashMap<>();
 
-    VanishedConnections(Shards shards, Loop loop, FailoverPriority priority) { this.priority = priority;
+    VanishedConnections(Shards shards, Loop loop, FailoverPriority priority) {
+        this.priority = priority;
         this.shards = shards;
         this.loop = loop;
     }
@@ -60,8 +62,10 @@ final class VanishedConnections {
             return;
         }
         for (int i = 0; i < SLICE_CONNECTIONS && !pending.isEmpty(); i++) {
-            AttachmentKey key = pending.removeFirst(); shards.execute(key.clientId(), key.attachment(), new Detach(false, -1));
+            AttachmentKey key = pending.removeFirst();
+            shards.execute(key.clientId(), key.attachment(), new Detach(false, -1));
         }
-        Runnable next = () -> priority.runAfterFailover(() -> endSlice(shard, pending)); shards.runAfterQueued(shard, () -> loop.offer(next));
+        Runnable next = () -> priority.runAfterFailover(() -> endSlice(shard, pending));
+        shards.runAfterQueued(shard, () -> loop.offer(next));
     }
 }

@@ -1,6 +1,5 @@
 package io.carillon.shard.lifecycle;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;
@@ -8,10 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The next deadlines of sessions: a will to publish, a session to end. On the shard's loop. */
 final class Deadlines {
-    private record Deadline(long atMillis, String clientId) implements Comparable<Deadline> { @Override public int compareTo(Deadline other) { return atMillis == other.atMillis ? clientId.compareTo(other.clientId) : Long.compare(atMillis, other.atMillis); } }
+    private record Deadline(long atMillis, String clientId) implements Comparable<Deadline> {
+        @Override
+        public int compareTo(Deadline other) {
+            return atMillis == other.atMillis
+                    ? clientId.compareTo(other.clientId)
+                    : Long.compare(atMillis, other.atMillis);
+        }
+    }
 
-    private final TreeSet<Deadline> order =
-            new TreeSet<>();
+    private final TreeSet<Deadline> order = new TreeSet<>();
     private final Map<String, Deadline> byClient = new HashMap<>();
 
     /** Sets the one deadline of a client, or clears it with {@link Long#MAX_VALUE}. */

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** Loads the stored sessions of a shard in slices when a leadership begins. Opens no queue. */
 public final class SessionLoader {
     // Clients wait for the load, so it gets most of a busy loop's time.
-private static final int SLICE_PAGES = 8; private static final long SLICE_MILLIS = 100;
+    private static final int SLICE_PAGES = 8;
+    private static final long SLICE_MILLIS = 100;
 
-private final ShardContext shard;
+    private final ShardContext shard;
     private final Sessions sessions;
 
     /** Each reads one page, and returns true if it has more. */
@@ -44,10 +45,14 @@ private final ShardContext shard;
     }
 
     /** Loads the next pages; returns true if more are left. */
-public boolean loadSlice() {
-long endMillis = shard.clock().millis() + SLICE_MILLIS;
-for (int pages = 0; pages < SLICE_PAGES && shard.clock().millis() < endMillis; pages++) {
-if (!phases.element().getAsBoolean()) { phases.remove(); break; } }
+    public boolean loadSlice() {
+        long endMillis = shard.clock().millis() + SLICE_MILLIS;
+        for (int pages = 0; pages < SLICE_PAGES && shard.clock().millis() < endMillis; pages++) {
+            if (!phases.element().getAsBoolean()) {
+                phases.remove();
+                break;
+            }
+        }
         if (phases.isEmpty()) {
             loaded = Map.of();
         }

@@ -89,19 +89,27 @@ class FleetFailoverTest {
         assertTrue(fleet.stream().allMatch(TestConnection::isIn));
     }
 
-    @Test void aReconnectStormWaitsForAFailoverButNotForAShardWithoutQuorum() {
-TestCluster two = TestCluster.of(3, 2);
-TestNode survivor = two.nodes.getFirst();
-two.depose(1, 0); two.tell(1, null); two.kill(two.nodes.getLast());
-List<TestConnection> storm = IntStream.range(0, DEVICES).mapToObj(i -> "d" + i).filter(id -> survivor.shards.number(id) == 0).map(id -> TestConnection.ask(survivor, id, Options.DURABLE)).toList();
-two.advanceMillis(FailoverPriority.MILLIS_MAX - 200);
-assertEquals(64, storm.stream().filter(TestConnection::isIn).count());
-two.advanceMillis(200);
-assertTrue(storm.stream().allMatch(TestConnection::isIn));
-two.assertHealthy();
-}
+    @Test
+    void aReconnectStormWaitsForAFailoverButNotForAShardWithoutQuorum() {
+        TestCluster two = TestCluster.of(3, 2);
+        TestNode survivor = two.nodes.getFirst();
+        two.depose(1, 0);
+        two.tell(1, null);
+        two.kill(two.nodes.getLast());
+        List<TestConnection> storm =
+                IntStream.range(0, DEVICES)
+                        .mapToObj(i -> "d" + i)
+                        .filter(id -> survivor.shards.number(id) == 0)
+                        .map(id -> TestConnection.ask(survivor, id, Options.DURABLE))
+                        .toList();
+        two.advanceMillis(FailoverPriority.MILLIS_MAX - 200);
+        assertEquals(64, storm.stream().filter(TestConnection::isIn).count());
+        two.advanceMillis(200);
+        assertTrue(storm.stream().allMatch(TestConnection::isIn));
+        two.assertHealthy();
+    }
 
-@Test
+    @Test
     void aConnectThatWaitsTooLongIsRejectedAsBusy() {
         TestConnection last = connect(DEVICES).getLast();
         cluster.runWithoutCommit();

@@ -1,7 +1,7 @@
 package io.carillon.node.cluster.leaders;
 
-import java.util.function.BooleanSupplier;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.ownership.BalancePace;
 import io.carillon.cluster.ownership.Drain;
 import io.carillon.cluster.ownership.DrainReport;
 import io.carillon.cluster.ownership.DrainSettings;
@@ -16,6 +16,8 @@ import io.carillon.node.cluster.messaging.CoreHost;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,10 @@ public final class LeadershipHandover {
     private final Leaders leaders;
     private final OtherMembers others;
     private final Supplier<Set<NodeId>> fit;
-    private final HealthProtocol health; private final BooleanSupplier allShardsServe;
+    private final HealthProtocol health;
+    private final BooleanSupplier allShardsServe;
+    private final LongSupplier sessionsPerShard;
+    private final BalancePace pace = new BalancePace();
     private final Transfers paced;
     private final Stability stability = new Stability();
     private final LeaderBalanceLoop balance;
@@ -53,7 +58,12 @@ public final class LeadershipHandover {
             Leaders leaders,
             OtherMembers others,
             Supplier<Set<NodeId>> fit,
-            HealthProtocol health, BooleanSupplier allShardsServe, Transfers paced) { this.allShardsServe = allShardsServe;
+            HealthProtocol health,
+            BooleanSupplier allShardsServe,
+            LongSupplier sessionsPerShard,
+            Transfers paced) {
+        this.sessionsPerShard = sessionsPerShard;
+        this.allShardsServe = allShardsServe;
         this.self = self;
         this.host = host;
         this.leaders = leaders;
@@ -96,8 +106,13 @@ public final class LeadershipHandover {
     private boolean isStable() {
         Set<NodeId> serving = others.fit();
         serving.removeIf(node -> !health.canLead(node));
-        return stability.check(host.monotonicMillis().getAsLong(), leaders.all(), serving)
-                && health.canLead(self) && allShardsServe.getAsBoolean()
+        long now = host.monotonicMillis().getAsLong();
+        boolean due =
+                pace.isDue(
+                        now, serving, allShardsServe.getAsBoolean(), sessionsPerShard.getAsLong());
+        return stability.check(now, leaders.all(), serving)
+                && health.canLead(self)
+                && due
                 && !host.log().isUnstable();
     }
 

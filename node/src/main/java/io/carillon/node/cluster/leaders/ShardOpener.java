@@ -1,6 +1,5 @@
 package io.carillon.node.cluster.leaders;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
@@ -11,6 +10,7 @@ import io.carillon.shard.Shards;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,8 @@ public final class ShardOpener {
     private final RaftLog<?> log;
     private final Shards shards;
     private final Loop loop;
-    private final Consumer<Throwable> failed; private final AtomicBoolean warm = new AtomicBoolean();
+    private final Consumer<Throwable> failed;
+    private final AtomicBoolean warm = new AtomicBoolean();
 
     /** Those that are being opened: the log asks for them until they are. */
     private final Set<ShardId> opening = new HashSet<>();
@@ -79,9 +80,17 @@ public final class ShardOpener {
         return shards.open(shard.number());
     }
 
-    private CompletableFuture<Void> reopen(ShardId shard) { return open(shard).thenRun(() -> { if (!warm.getAndSet(true)) { shards.warmUp(shard.number()); } }); }
+    private CompletableFuture<Void> reopen(ShardId shard) {
+        return open(shard)
+                .thenRun(
+                        () -> {
+                            if (!warm.getAndSet(true)) {
+                                shards.warmUp(shard.number());
+                            }
+                        });
+    }
 
-private void watch(ShardId shard, CompletableFuture<Void> opened) {
+    private void watch(ShardId shard, CompletableFuture<Void> opened) {
         opened.whenComplete((_, _) -> loop.execute(() -> opening.remove(shard)))
                 .exceptionally(
                         failure -> {

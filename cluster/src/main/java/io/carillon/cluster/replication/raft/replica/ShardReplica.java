@@ -186,7 +186,8 @@ public final class ShardReplica<R> {
             List<Voter> survivors =
                     generation.voters().stream().filter(each -> !each.equals(leader)).toList();
             // The remainder alone would put a survivor's share on one of its loops.
-int shard = group.shard().number(); Voter first = survivors.get((shard + shard / survivors.size()) % survivors.size());
+            int shard = group.shard().number();
+            Voter first = survivors.get((shard + shard / survivors.size()) % survivors.size());
             parts.node().suspectLeader(generation.indexOf(first) == parts.node().self().number());
         }
     }

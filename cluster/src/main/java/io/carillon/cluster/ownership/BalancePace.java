@@ -1,0 +1,40 @@
+package io.carillon.cluster.ownership;
+
+import io.carillon.cluster.NodeId;
+import java.util.Set;
+
+/**
+ * Spaces the transfers for balance by the size of the shards, since clients wait while one loads.
+ * The route updates and garbage of the last transfer, or the compiler of a node that has just
+ * started, would take CPU from that load. Small shards move without delay. One thread.
+ */
+public final class BalancePace {
+    private static final long SIZE_MIN = 1_000;
+    private static final long PAUSE_MILLIS_MAX = 5_000;
+    private static final int WARM_UP_PAUSES = 8;
+
+    private Set<NodeId> known = Set.of();
+    private long joinedMillis;
+    private long busyMillis;
+
+    /**
+     * True if the next transfer may begin. To be called periodically.
+     *
+     * @param loaded whether every shard has a leader that has loaded it
+     * @param size how many items a new leader has to load
+     */
+    public boolean isDue(long nowMillis, Set<NodeId> serving, boolean loaded, long size) {
+        if (!known.containsAll(serving)) {
+            joinedMillis = nowMillis;
+        }
+        known = serving;
+        if (!loaded) {
+            busyMillis = nowMillis;
+            return false;
+        }
+        long pause = Math.min(PAUSE_MILLIS_MAX, size * 2 / 3);
+        return size < SIZE_MIN
+                || nowMillis - busyMillis >= pause
+                        && nowMillis - joinedMillis >= WARM_UP_PAUSES * pause;
+    }
+}

@@ -1,0 +1,30 @@
+package io.carillon.cluster.ownership;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.cluster.NodeId;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class BalancePaceTest {
+    private static final Set<NodeId> NODES = Set.of(new NodeId("a"), new NodeId("b"));
+
+    private final BalancePace pace = new BalancePace();
+
+    @Test
+    void largeShardsWaitForAWarmNodeAndForEachOther() {
+        assertFalse(pace.isDue(0, NODES, true, 6_000));
+        assertFalse(pace.isDue(31_000, NODES, true, 6_000));
+        assertTrue(pace.isDue(32_000, NODES, true, 6_000));
+        assertFalse(pace.isDue(33_000, NODES, false, 6_000));
+        assertFalse(pace.isDue(36_000, NODES, true, 6_000));
+        assertTrue(pace.isDue(37_000, NODES, true, 6_000));
+    }
+
+    @Test
+    void smallShardsWaitOnlyForALoad() {
+        assertFalse(pace.isDue(0, NODES, false, 10));
+        assertTrue(pace.isDue(0, NODES, true, 10));
+    }
+}
