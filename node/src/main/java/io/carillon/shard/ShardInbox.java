@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
  * windows of their senders bound them, except for QoS 0: see {@link #isFull}.
  */
 final class ShardInbox implements Executor {
-    private static final int SLICE_REQUESTS = 64;
+    private static final int SLICE_REQUESTS = 512;
     private static final int HELD_MAX = 20_000;
 
     private final Loop loop;

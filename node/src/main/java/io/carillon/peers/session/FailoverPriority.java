@@ -46,10 +46,13 @@ final class FailoverPriority {
     }
 
     private void poll(long millisLeft) {
-        if (millisLeft > 0 && !allShardsServe.getAsBoolean()) {
-            loop.schedule(POLL_MILLIS, () -> poll(millisLeft - POLL_MILLIS));
-            return;
-        }
+        if (millisLeft <= 0) { end(); }
+else if (allShardsServe.getAsBoolean()) {
+// The messages that queued up meanwhile go first.
+loop.schedule(Math.min(millisLeft, (MILLIS_MAX - millisLeft) / 2), this::end); }
+else { loop.schedule(POLL_MILLIS, () -> poll(millisLeft - POLL_MILLIS)); } }
+
+private void end() {
         active = false;
         deferred.forEach(loop::execute);
         deferred.clear();
