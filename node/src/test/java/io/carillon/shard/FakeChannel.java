@@ -86,7 +86,8 @@ final class FakeChannel implements ClientChannel {
         return congested || sent.size() >= congestedFrom;
     }
 
-    boolean isOpen() {
+    @Override
+    public boolean isOpen() {
         return refused == null && closed == null && !gone;
     }
 
