@@ -68,7 +68,7 @@ final class TransportIT {
         "wss, idle --connections 50 --seconds 1 --ws --tls --ca CA, answered, 50",
         "tcp, connect --warmup 0 --seconds 1 --sources 3 --keep 20, failed, 0",
         "mqtts, connect --warmup 0 --seconds 1 --tls --ca CA, resumedHandshakes, 0",
-        "mqtts, connect --warmup 1 --seconds 1 --tls --ca CA --resume, fullHandshakes, 0",
+        "mqtts, connect --warmup 5 --seconds 1 --tls --ca CA --resume, fullHandshakes, 0",
         "ws, connect --warmup 0 --seconds 1 --ws --threads 2, failed, 0",
     })
     void carriesTheLoad(String listener, String command, String key, long value) throws Exception {

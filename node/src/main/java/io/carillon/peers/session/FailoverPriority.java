@@ -46,13 +46,17 @@ final class FailoverPriority {
     }
 
     private void poll(long millisLeft) {
-        if (millisLeft <= 0) { end(); }
-else if (allShardsServe.getAsBoolean()) {
-// The messages that queued up meanwhile go first.
-loop.schedule(Math.min(millisLeft, (MILLIS_MAX - millisLeft) / 2), this::end); }
-else { loop.schedule(POLL_MILLIS, () -> poll(millisLeft - POLL_MILLIS)); } }
+        if (millisLeft <= 0) {
+            end();
+        } else if (allShardsServe.getAsBoolean()) {
+            // The messages that queued up meanwhile go first.
+            loop.schedule(Math.min(millisLeft, (MILLIS_MAX - millisLeft) / 2), this::end);
+        } else {
+            loop.schedule(POLL_MILLIS, () -> poll(millisLeft - POLL_MILLIS));
+        }
+    }
 
-private void end() {
+    private void end() {
         active = false;
         deferred.forEach(loop::execute);
         deferred.clear();
