@@ -17,11 +17,13 @@
     </license>
   </licenses>
 
-  <!-- The arrows: benchmarks and node/embedded -> node -> cluster -> storage, and node -> api-grpc. -->
+  <!-- Dependencies: benchmarks and node/embedded -> node -> cluster -> storage -> base, and node -> cli -> api-grpc -> base. -->
   <modules>
+    <module>storage/base</module>
     <module>storage</module>
     <module>cluster</module>
     <module>api-grpc</module>
+    <module>api-grpc/cli</module>
     <module>node</module>
     <module>node/embedded</module>
     <module>benchmarks</module>
@@ -90,6 +92,16 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.carillon</groupId>
+        <artifactId>carillon-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.carillon</groupId>
+        <artifactId>carillon-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.carillon</groupId>
         <artifactId>carillon-storage</artifactId>

@@ -11,16 +11,19 @@
   </parent>
   <artifactId>carillon-api-grpc</artifactId>
   <name>Carillon admin API</name>
-  <description>The gRPC admin API, the port that a broker implements for it, carillonctl, and the reader of certificates and keys</description>
+  <description>The admin API over gRPC and HTTP, and the web console</description>
 
   <properties>
     <!-- That of the toolchain. -->
     <java.command>java</java.command>
-    <!-- picocli sets the fields of commands. -->
-    <errorprone.moduleOptions>-XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.ParentCommand,picocli.CommandLine.Parameters,picocli.CommandLine.Option,picocli.CommandLine.Mixin</errorprone.moduleOptions>
+    <errorprone.moduleOptions>-XepExcludedPaths:.*/generated-sources/.*</errorprone.moduleOptions>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.carillon</groupId>
+      <artifactId>carillon-base</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-protobuf</artifactId>
@@ -51,30 +54,9 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
     </dependency>
-    <!-- Private keys in whatever form they are saved. -->
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.typesafe</groupId>
-      <artifactId>config</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -159,17 +141,9 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The jar names those beside it that it needs: carillonctl starts with these, and not with all of a broker. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <addClasspath>true</addClasspath>
-            </manifest>
-          </archive>
-        </configuration>
         <executions>
           <!-- What the tests of later modules use, too. -->
           <execution>
@@ -180,6 +154,7 @@
             <configuration>
               <includes>
                 <include>io/carillon/generated/**</include>
+                <include>io/carillon/api/ProtoFiles*</include>
               </includes>
             </configuration>
           </execution>

@@ -31,6 +31,12 @@
       <groupId>io.carillon</groupId>
       <artifactId>carillon-storage</artifactId>
     </dependency>
+    <!-- Only for the distribution. -->
+    <dependency>
+      <groupId>io.carillon</groupId>
+      <artifactId>carillon-cli</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.carillon</groupId>
+      <artifactId>carillon-base</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>

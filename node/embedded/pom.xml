@@ -61,6 +61,17 @@
     </dependency>
     <dependency>
       <groupId>io.carillon</groupId>
+      <artifactId>carillon-base</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.carillon</groupId>
       <artifactId>carillon-api-grpc</artifactId>
       <optional>true</optional>
       <exclusions>
@@ -168,7 +179,6 @@
                   </includes>
                   <excludes>
                     <exclude>io/carillon/api/between/**</exclude>
-                    <exclude>io/carillon/api/cli/**</exclude>
                     <exclude>io/carillon/api/http/**</exclude>
                     <exclude>io/carillon/api/v1/**</exclude>
                     <exclude>io/carillon/logging/**</exclude>
@@ -216,6 +226,7 @@
             <classpathDependencyExclude>io.carillon:carillon-node</classpathDependencyExclude>
             <classpathDependencyExclude>io.carillon:carillon-cluster</classpathDependencyExclude>
             <classpathDependencyExclude>io.carillon:carillon-storage</classpathDependencyExclude>
+            <classpathDependencyExclude>io.carillon:carillon-base</classpathDependencyExclude>
             <classpathDependencyExclude>io.carillon:carillon-api-grpc</classpathDependencyExclude>
           </classpathDependencyExcludes>
         </configuration>

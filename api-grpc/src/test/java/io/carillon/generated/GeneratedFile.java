@@ -24,16 +24,27 @@ import java.util.TreeSet;
 public record GeneratedFile(Path path, String name, String command, boolean writes) {
     private static final String RELEASED = "node/src/test/resources/released/";
 
+    /** The root directory of the checkout. */
+    static final Path ROOT = root();
+
+    private static Path root() {
+        Path directory = Path.of("").toAbsolutePath();
+        while (!Files.exists(directory.resolve("node/pom.xml"))) {
+            directory = directory.getParent();
+        }
+        return directory;
+    }
+
     /** The file that a test compares, by its path in the project. */
     public static GeneratedFile of(Class<?> test, String name) {
         URI classes =
                 URI.create(test.getProtectionDomain().getCodeSource().getLocation().toString());
         Path module = Path.of(classes).resolve("../..").normalize();
         return new GeneratedFile(
-                module.resolveSibling(name),
+                ROOT.resolve(name),
                 name,
                 "mvn -q test -pl %s -am -Dtest=%s -Dcarillon.write=true"
-                        .formatted(module.getFileName(), test.getSimpleName()),
+                        .formatted(ROOT.relativize(module), test.getSimpleName()),
                 Boolean.getBoolean("carillon.write"));
     }
 

@@ -20,7 +20,8 @@ public final class ProgramText {
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Z][A-Z0-9_]+):-");
 
     /** What all launchers have in common; tests run in the folder of their module. */
-    private static final Path JAVA_HOME = Path.of("../node/src/main/dist/lib/java-home.sh");
+    private static final Path JAVA_HOME =
+            GeneratedFile.ROOT.resolve("node/src/main/dist/lib/java-home.sh");
 
     private ProgramText() {}
 

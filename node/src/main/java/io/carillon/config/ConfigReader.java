@@ -1,6 +1,5 @@
 package io.carillon.config;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.config.node.LogConfig;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
@@ -12,6 +11,7 @@ import io.carillon.config.schema.Values;
 import io.carillon.config.source.EnvironmentSource;
 import io.carillon.config.source.SetSource;
 import io.carillon.config.source.YamlSource;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

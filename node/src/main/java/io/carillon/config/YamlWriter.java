@@ -1,8 +1,8 @@
 package io.carillon.config;
 
-import io.carillon.api.text.YamlText;
 import io.carillon.config.schema.Items;
 import io.carillon.config.schema.Types;
+import io.carillon.text.YamlText;
 import java.util.List;
 
 /** Writes keys as nested YAML, one after the other; keys of one parent must come together. */

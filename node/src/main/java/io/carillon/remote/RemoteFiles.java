@@ -1,10 +1,10 @@
 package io.carillon.remote;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.config.remote.RemoteTlsConfig;
 import io.carillon.pem.CertificateFile;
 import io.carillon.pem.TlsIdentity;
 import io.carillon.pem.TlsManagers;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

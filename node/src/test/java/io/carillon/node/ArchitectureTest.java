@@ -229,7 +229,8 @@ final class ArchitectureTest {
                                             not(
                                                     resideInAnyPackage(
                                                             "io.carillon.api..",
-                                                            "io.carillon.pem.."))));
+                                                            "io.carillon.pem..",
+                                                            "io.carillon.text.."))));
 
     @ArchTest
     static final ArchRule THE_NETWORK_SIDE_KNOWS_NETTY =

@@ -134,7 +134,7 @@ final class NamesTest {
     @Test
     void loggersAreNamedByPartsThatStay() throws IOException {
         Set<String> named = new TreeSet<>();
-        for (String module : List.of("storage", "cluster", "api-grpc", "node")) {
+        for (String module : List.of("storage/base", "storage", "cluster", "api-grpc", "node")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     Matcher logger = LOGGER.matcher(Files.readString(file));

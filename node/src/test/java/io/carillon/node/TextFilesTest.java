@@ -56,7 +56,7 @@ final class TextFilesTest {
                     "io.carillon.storage.rocks.DataDirectory",
                     "io.carillon.storage.rocks.Diagnosis");
 
-    /** All others go through {@link io.carillon.api.text.TextFile}. */
+    /** All others go through {@link io.carillon.text.TextFile}. */
     @ArchTest
     static final ArchRule ONE_READS_THE_FILES_OF_PEOPLE =
             noClasses()

@@ -1,6 +1,6 @@
 package io.carillon.api.access;
 
-import io.carillon.api.text.TextFile;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.carillon.auth.acl;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
@@ -8,6 +7,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

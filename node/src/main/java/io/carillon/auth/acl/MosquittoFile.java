@@ -1,7 +1,7 @@
 package io.carillon.auth.acl;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

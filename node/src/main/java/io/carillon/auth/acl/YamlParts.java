@@ -1,9 +1,9 @@
 package io.carillon.auth.acl;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.auth.acl.Yaml.Fields;
 import io.carillon.auth.acl.Yaml.Items;
 import io.carillon.auth.acl.Yaml.Text;
+import io.carillon.text.TextFile;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

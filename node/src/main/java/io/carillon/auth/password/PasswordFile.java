@@ -1,8 +1,8 @@
 package io.carillon.auth.password;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.auth.Proof;
 import io.carillon.loop.AnyThread;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

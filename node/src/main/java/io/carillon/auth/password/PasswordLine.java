@@ -1,6 +1,6 @@
 package io.carillon.auth.password;
 
-import io.carillon.api.text.TextFile;
+import io.carillon.text.TextFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.carillon.auth.webhook;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.auth.AuthException;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.CredentialCheck;
@@ -11,6 +10,7 @@ import io.carillon.auth.remote.RemoteService;
 import io.carillon.config.auth.WebhookConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.text.TextFile;
 import io.carillon.watch.Reloadable;
 import java.io.IOException;
 import java.net.http.HttpRequest;

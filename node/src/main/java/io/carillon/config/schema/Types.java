@@ -1,7 +1,7 @@
 package io.carillon.config.schema;
 
 import io.carillon.address.Network;
-import io.carillon.api.text.HomePath;
+import io.carillon.text.HomePath;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

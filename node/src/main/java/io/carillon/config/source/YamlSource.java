@@ -2,11 +2,11 @@ package io.carillon.config.source;
 
 import static io.carillon.config.schema.Types.quote;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.config.schema.Items;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Setting;
+import io.carillon.text.TextFile;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

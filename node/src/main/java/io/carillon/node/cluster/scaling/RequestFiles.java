@@ -1,8 +1,8 @@
 package io.carillon.node.cluster.scaling;
 
-import io.carillon.api.text.TextFile;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ownership.intent.ScalingRequest;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

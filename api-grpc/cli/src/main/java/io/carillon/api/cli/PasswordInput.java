@@ -1,0 +1,62 @@
+package io.carillon.api.cli;
+
+import com.google.protobuf.ByteString;
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.text.TextFile;
+import java.io.ByteArrayOutputStream;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * A password from whoever calls: asked for without an echo, or the first line of standard input. An
+ * argument would be seen by all on the host, and kept by the shell.
+ */
+final class PasswordInput {
+    private PasswordInput() {}
+
+    static ByteString read(String user) {
+        // Null where there is no terminal, or one that says so: Java has changed its mind on that.
+        Optional<Console> terminal =
+                Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        ByteString password = terminal.isPresent() ? ask(terminal.get(), user) : line(System.in);
+        if (password.isEmpty()) {
+            throw new Problem(
+                    "no password: type it when asked, or give it as a line of standard input");
+        }
+        return password;
+    }
+
+    private static ByteString ask(Console console, String user) {
+        char[] first = typed(console, "Password of " + user + ": ");
+        char[] again = typed(console, "Once more: ");
+        if (!Arrays.equals(first, again)) {
+            throw new Problem("these are two different passwords; nothing was done");
+        }
+        return ByteString.copyFromUtf8(new String(first));
+    }
+
+    private static char[] typed(Console console, String prompt) {
+        char[] typed = console.readPassword("%s", prompt);
+        return typed == null ? new char[0] : typed;
+    }
+
+    private static ByteString line(InputStream input) {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        try {
+            for (int next = input.read(); next >= 0 && next != '\n'; next = input.read()) {
+                line.write(next);
+            }
+        } catch (IOException e) {
+            throw new Problem("standard input can't be read: " + e.getMessage());
+        }
+        try {
+            return ByteString.copyFrom(TextFile.secretLine(line.toByteArray()));
+        } catch (CharacterCodingException e) {
+            throw new Problem("what comes from standard input " + e.getMessage());
+        }
+    }
+}

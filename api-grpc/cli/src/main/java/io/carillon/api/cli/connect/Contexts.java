@@ -1,0 +1,153 @@
+package io.carillon.api.cli.connect;
+
+import io.carillon.text.TextFile;
+import io.carillon.text.YamlText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * The clusters that a user calls, by names, in {@code ~/.config/carillon/config.yaml}.
+ *
+ * @param current the name of the one that is called if no other is asked for; empty for none
+ */
+public record Contexts(Path file, String current, Map<String, Target> targets) {
+    private static final String CURRENT = "current";
+    private static final String CONTEXTS = "contexts";
+
+    /** Contexts, one of them, and its settings. */
+    private static final int DEPTH_MAX = 3;
+
+    public Contexts {
+        targets = new LinkedHashMap<>(targets);
+    }
+
+    /** Reads the user's file; no contexts if there is none. */
+    public static Contexts read(Map<String, String> environment) {
+        String folder =
+                environment.getOrDefault(
+                        "XDG_CONFIG_HOME", environment.getOrDefault("HOME", ".") + "/.config");
+        return read(Path.of(folder, "carillon", "config.yaml"));
+    }
+
+    static Contexts read(Path file) {
+        try {
+            return Files.exists(file)
+                    ? parse(file, TextFile.read(file))
+                    : new Contexts(file, "", Map.of());
+        } catch (IOException | YamlEngineException | Problem e) {
+            throw new Problem(file + " can't be read: " + e.getMessage() + "; mend or remove it");
+        }
+    }
+
+    /**
+     * The contexts of a file's text.
+     *
+     * @throws YamlEngineException if it is not YAML
+     * @throws Problem if a setting is not one
+     */
+    static Contexts parse(Path file, String text) {
+        LoadSettings settings = LoadSettings.builder().build();
+        checkDepth(new Parse(settings).parseString(text));
+        Map<String, Target> targets = new LinkedHashMap<>();
+        if (!(new Load(settings).loadFromString(text) instanceof Map<?, ?> root)) {
+            return new Contexts(file, "", targets);
+        }
+        if (root.get(CONTEXTS) instanceof Map<?, ?> contexts) {
+            contexts.forEach(
+                    (name, values) -> {
+                        if (values instanceof Map<?, ?> given) {
+                            targets.put(Target.text(name), Target.of(given));
+                        }
+                    });
+        }
+        return new Contexts(file, Target.text(root.get(CURRENT)), targets);
+    }
+
+    /** The loader takes some of the stack for each level. */
+    private static void checkDepth(Iterable<Event> events) {
+        int depth = 0;
+        for (Event event : events) {
+            switch (event.getEventId()) {
+                case MappingStart, SequenceStart -> depth++;
+                case MappingEnd, SequenceEnd -> depth--;
+                default -> {}
+            }
+            if (depth > DEPTH_MAX) {
+                throw new Problem("there are more than " + DEPTH_MAX + " levels in it");
+            }
+        }
+    }
+
+    /**
+     * The target of a context.
+     *
+     * @param name empty for the current one
+     */
+    public Target find(String name) {
+        String wanted = name.isEmpty() ? current : name;
+        Target target = targets.get(wanted);
+        if (target != null) {
+            return target;
+        }
+        if (wanted.isEmpty()) {
+            return Target.NONE;
+        }
+        throw new Problem(
+                Problem.Kind.NOT_FOUND,
+                "there is no context "
+                        + wanted
+                        + " in "
+                        + file
+                        + (targets.isEmpty()
+                                ? "; make it: carillonctl context set " + wanted + " --address ..."
+                                : "; there are " + String.join(", ", targets.keySet())));
+    }
+
+    /** The same with another current one. */
+    public Contexts using(String name) {
+        find(name);
+        return new Contexts(file, name, targets);
+    }
+
+    /** The same with a context added, or changed where settings are given; the first is used. */
+    public Contexts with(String name, Target target) {
+        Contexts changed = new Contexts(file, current.isEmpty() ? name : current, targets);
+        changed.targets.merge(name, target, (known, given) -> given.or(known));
+        return changed;
+    }
+
+    public Contexts without(String name) {
+        find(name);
+        Contexts changed = new Contexts(file, current.equals(name) ? "" : current, targets);
+        changed.targets.remove(name);
+        return changed;
+    }
+
+    /** Writes the file. */
+    public void write() {
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            Files.writeString(file, toYaml());
+        } catch (IOException e) {
+            throw new Problem(file + " can't be written: " + e);
+        }
+    }
+
+    /** The text of the file. */
+    String toYaml() {
+        Map<String, Object> contexts = new LinkedHashMap<>();
+        targets.forEach((name, target) -> contexts.put(name, target.toMap()));
+        Map<String, Object> root = new LinkedHashMap<>();
+        root.put(CURRENT, current);
+        root.put(CONTEXTS, contexts);
+        return YamlText.document(root, false);
+    }
+}

@@ -1,0 +1,123 @@
+package io.carillon.api.cli.connect;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.rpc.ErrorInfo;
+import io.carillon.api.access.LocalToken;
+import io.carillon.api.access.Login;
+import io.carillon.api.v1.ClusterServiceGrpc;
+import io.carillon.api.v1.GetClusterRequest;
+import io.carillon.text.TextFile;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
+import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the token to call with. */
+final class Token {
+    private static final String VARIABLE = "CARILLONCTL_TOKEN";
+
+    private Token() {}
+
+    /** The one that is given; or for a node on this host the one that its folder holds. */
+    static Optional<String> find(Target target, Channel plain, Map<String, String> environment) {
+        if (!target.tokenFile().isEmpty()) {
+            return Optional.of(read(Path.of(target.tokenFile())));
+        }
+        String given = environment.getOrDefault(VARIABLE, "");
+        if (!given.isBlank()) {
+            return Optional.of(token(given, VARIABLE));
+        }
+        return target.isThisHost() && target.certificate().isEmpty()
+                ? local(plain)
+                : Optional.empty();
+    }
+
+    /**
+     * Asks the node where its token is: it tells whoever calls from its host. No other file than
+     * such a one is read, and it is sent to nobody else: anybody may have taken the port.
+     */
+    private static Optional<String> local(Channel plain) {
+        LocalPeer peer = new LocalPeer();
+        Metadata probe = new Metadata();
+        probe.put(Login.PROBE, "1");
+        try {
+            ClusterServiceGrpc.newBlockingStub(ClientInterceptors.intercept(plain, peer))
+                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(probe))
+                    .getCluster(GetClusterRequest.getDefaultInstance());
+            return Optional.empty();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNAUTHENTICATED) {
+                throw e;
+            }
+            String named = info(e).getMetadataOrDefault("token_file", "");
+            if (named.isEmpty()) {
+                throw e;
+            }
+            Path file = Path.of(named);
+            if (!file.endsWith(LocalToken.FILE_NAME)) {
+                throw new Problem("what answers is no Carillon node: it asks for " + named);
+            }
+            String token = read(file);
+            if (!token.matches(LocalToken.FORM)) {
+                throw new Problem("there is no token of a node in " + named);
+            }
+            peer.checkMayRead(file);
+            return Optional.of(token);
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return token(TextFile.read(file), file.toString());
+        } catch (CharacterCodingException e) {
+            throw new Problem("the file of the token, " + file + ", " + e.getMessage());
+        } catch (IOException e) {
+            throw new Problem(
+                    Problem.Kind.NOT_LOGGED_IN,
+                    "the token in "
+                            + file
+                            + " can't be read ("
+                            + e.getClass().getSimpleName()
+                            + "): run this as the user of the node, or name another one with"
+                            + " --token-file");
+        }
+    }
+
+    /** The token alone: a file's content often comes with a mark before it and a line end. */
+    private static String token(String text, String source) {
+        String token = (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+        // A header can't hold anything else, and what sends it would write it to the log.
+        if (token.chars().anyMatch(each -> each < ' ' || each > '~')) {
+            throw new Problem(
+                    "what is in "
+                            + source
+                            + " is no token: one is a single line of ASCII characters");
+        }
+        return token;
+    }
+
+    private static ErrorInfo info(StatusRuntimeException error) {
+        com.google.rpc.Status status = StatusProto.fromThrowable(error);
+        try {
+            if (status != null) {
+                for (Any detail : status.getDetailsList()) {
+                    if (detail.is(ErrorInfo.class)) {
+                        return detail.unpack(ErrorInfo.class);
+                    }
+                }
+            }
+        } catch (InvalidProtocolBufferException e) {
+            // What can't be read tells nothing.
+        }
+        return ErrorInfo.getDefaultInstance();
+    }
+}

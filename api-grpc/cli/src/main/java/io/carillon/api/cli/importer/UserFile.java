@@ -1,0 +1,47 @@
+package io.carillon.api.cli.importer;
+
+import io.carillon.text.TextFile;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A password file to write. Accepts only lines that a node can read. */
+public final class UserFile {
+    private static final int USER_LENGTH_MAX = 1_024;
+
+    private final Findings findings;
+    private final Map<String, String> hashes = new TreeMap<>();
+
+    public UserFile(Findings findings) {
+        this.findings = findings;
+    }
+
+    public Map<String, String> hashes() {
+        return Collections.unmodifiableMap(hashes);
+    }
+
+    public void add(String name, String hash) {
+        if (name.isEmpty()
+                || name.length() > USER_LENGTH_MAX
+                || name.startsWith("#")
+                || name.contains(":")
+                || !name.equals(TextFile.strip(name))
+                || (name + hash).chars().anyMatch(Character::isISOControl)) {
+            findings.dropped(
+                    "user",
+                    name,
+                    "a name has no colon, control character, surrounding whitespace or leading #");
+        } else if (hashes.putIfAbsent(name, hash) == null) {
+            findings.imported("user", name);
+        } else if (!hash.equals(hashes.get(name))) {
+            findings.loses("user", name, "has several passwords; only the first counts");
+        }
+    }
+
+    public String text() {
+        return hashes.entrySet().stream()
+                .map(user -> user.getKey() + ":" + user.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,53 @@
+package io.carillon.api.cli.output;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.ToNumberPolicy;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.carillon.text.YamlText;
+import java.util.regex.Pattern;
+
+/** The output format of an answer. */
+public enum Format {
+    /** For people. */
+    TABLE,
+    /** The same with all columns, and nothing cut. */
+    WIDE,
+    /** As protocol buffers are written in JSON: 64-bit numbers are strings. */
+    JSON,
+    YAML;
+
+    private static final Gson TREES =
+            new GsonBuilder().setObjectToNumberStrategy(ToNumberPolicy.LONG_OR_DOUBLE).create();
+    private static final Pattern CONTROLS = Pattern.compile("[\\x7f-\\x9f]");
+
+    /** For programs: all fields are there, so that a path always leads somewhere. */
+    String write(Message message, boolean oneLine) {
+        JsonFormat.Printer printer = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
+        try {
+            if (this == JSON) {
+                return escaped(
+                        oneLine
+                                ? printer.omittingInsignificantWhitespace().print(message)
+                                : printer.print(message));
+            }
+            Object tree = TREES.fromJson(printer.print(message), Object.class);
+            String yaml = YamlText.document(tree, oneLine);
+            return yaml.substring(0, yaml.length() - 1); // whoever prints it ends the line
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("each message of the API has a JSON form", e);
+        }
+    }
+
+    /** Terminals obey U+0080 to U+009F as they do ESC, which JSON escapes by itself. */
+    private static String escaped(String json) {
+        return CONTROLS.matcher(json)
+                .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
+    }
+
+    boolean isForPeople() {
+        return this == TABLE || this == WIDE;
+    }
+}

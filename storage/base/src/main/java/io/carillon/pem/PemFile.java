@@ -1,0 +1,133 @@
+package io.carillon.pem;
+
+import io.carillon.text.TextFile;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * A file of PEM blocks: base64 between {@code -----BEGIN LABEL-----} and {@code -----END
+ * LABEL-----}. Whatever stands around them is a comment. Source: RFC 7468, 2.
+ */
+public record PemFile(Path path, List<Block> blocks) {
+    private static final long FILE_BYTES_MAX = 4 << 20;
+    private static final String BEGIN = "-----BEGIN ";
+    private static final String DASHES = "-----";
+
+    private static final String TO_PEM =
+            "convert it, a certificate with `openssl x509 -inform der -in FILE -out NEW`, a key with"
+                    + " `openssl pkey` likewise, and both of a .pfx or .p12 with `openssl pkcs12"
+                    + " -nodes -in FILE -out NEW`";
+
+    /** A line end as JSON has it, and variables with a key in them. */
+    private static final Pattern ESCAPED_LINE_END = Pattern.compile("(\\\\r)?\\\\n");
+
+    /**
+     * One block.
+     *
+     * @param label such as {@code PRIVATE KEY}
+     * @param headers lines before the base64, such as {@code DEK-Info} of an encrypted key
+     */
+    public record Block(String label, Map<String, String> headers, byte[] der) {}
+
+    /**
+     * Reads a file.
+     *
+     * @throws PemException if it cannot be read or holds no block
+     */
+    public static PemFile read(Path path) throws PemException {
+        return parse(path, text(path));
+    }
+
+    /**
+     * The blocks of a file's text.
+     *
+     * @throws PemException if it holds none, or is damaged
+     */
+    public static PemFile parse(Path path, String text) throws PemException {
+        List<Block> blocks = new ArrayList<>();
+        for (int at = text.indexOf(BEGIN); at >= 0; at = text.indexOf(BEGIN, at)) {
+            int labelStart = at + BEGIN.length();
+            int labelEnd = text.indexOf(DASHES, labelStart);
+            if (labelEnd < 0) {
+                throw new PemException(path + " is damaged: a BEGIN line does not end");
+            }
+            String label = text.substring(labelStart, labelEnd);
+            String endLine = "-----END " + label + DASHES;
+            int bodyStart = labelEnd + DASHES.length();
+            int end = text.indexOf(endLine, bodyStart);
+            if (end < 0) {
+                throw new PemException(path + " is damaged: the line " + endLine + " is missing");
+            }
+            blocks.add(block(path, label, text.substring(bodyStart, end)));
+            at = end + endLine.length();
+        }
+        if (blocks.isEmpty()) {
+            throw new PemException(
+                    path
+                            + (isBinary(text)
+                                    ? " is binary, not PEM: " + TO_PEM
+                                    : " is not a PEM file: it has no line -----BEGIN ...-----"));
+        }
+        return new PemFile(path, List.copyOf(blocks));
+    }
+
+    /** Whether a text without blocks is DER, as Windows exports certificates, or a key store. */
+    public static boolean isBinary(String text) {
+        return text.chars().anyMatch(each -> each < '\t');
+    }
+
+    private static String text(Path path) throws PemException {
+        try {
+            if (Files.size(path) > FILE_BYTES_MAX) {
+                throw new PemException(path + " is larger than 4 MiB: it is not a PEM file");
+            }
+            return TextFile.ascii(Files.readAllBytes(path));
+        } catch (PemException e) {
+            throw e;
+        } catch (CharacterCodingException e) {
+            throw new PemException(path + " " + e.getMessage(), e);
+        } catch (NoSuchFileException e) {
+            throw new PemException("there is no file " + path, e);
+        } catch (AccessDeniedException e) {
+            throw new PemException("the user of this process may not read " + path, e);
+        } catch (IOException e) {
+            throw new PemException(path + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static Block block(Path path, String label, String body) throws PemException {
+        Map<String, String> headers = new HashMap<>();
+        StringBuilder base64 = new StringBuilder(body.length());
+        ESCAPED_LINE_END
+                .matcher(body)
+                .replaceAll("\n")
+                .lines()
+                .forEach(
+                        line -> {
+                            int colon = line.indexOf(':');
+                            if (colon < 0) {
+                                base64.append(line);
+                            } else {
+                                headers.put(
+                                        line.substring(0, colon).strip(),
+                                        line.substring(colon + 1).strip());
+                            }
+                        });
+        try {
+            byte[] der = Base64.getMimeDecoder().decode(base64.toString());
+            return new Block(label, Map.copyOf(headers), der);
+        } catch (IllegalArgumentException e) {
+            throw new PemException(path + " is damaged: " + e.getMessage(), e);
+        }
+    }
+}

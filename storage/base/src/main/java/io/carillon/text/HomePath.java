@@ -1,0 +1,24 @@
+package io.carillon.text;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Paths that begin with {@code ~/}: shells know that, but not in files and variables. */
+public final class HomePath {
+    private static final String HOME = "~/";
+
+    private HomePath() {}
+
+    /** The path from the user's home folder on, if it begins there; any other as it is. */
+    public static String expand(String path) {
+        // Earlier releases made a folder of that name, which may hold the data.
+        return path.startsWith(HOME) && !Files.exists(Path.of("~"))
+                ? home() + path.substring(HOME.length() - 1)
+                : path;
+    }
+
+    private static String home() {
+        String home = System.getenv("HOME");
+        return home == null || home.isBlank() ? System.getProperty("user.home", "") : home;
+    }
+}

@@ -1,0 +1,169 @@
+package io.carillon.text;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/**
+ * Reads text files as editors, spreadsheets and consoles save them: in UTF-8, with a byte order
+ * mark or without it. Lines may end as on any system; whoever takes them apart strips them.
+ */
+public final class TextFile {
+    private static final byte[] MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+
+    private TextFile() {}
+
+    /**
+     * A file's text.
+     *
+     * @throws WrongEncoding if it is in another encoding: the message names it
+     */
+    public static String read(Path file) throws IOException {
+        String text = decode(Files.readAllBytes(file));
+        // As some programs for spreadsheets still end lines: it would be a single one, or a
+        // comment.
+        return text.indexOf('\n') < 0 ? text.replace('\r', '\n') : text;
+    }
+
+    /**
+     * The text of a file's bytes.
+     *
+     * @throws WrongEncoding if they are in another encoding: the message names it
+     */
+    public static String decode(byte[] bytes) throws WrongEncoding {
+        checkNotUtf16(bytes);
+        byte[] text = withoutMark(bytes);
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(text)).toString();
+        } catch (CharacterCodingException e) {
+            throw new WrongEncoding(
+                    hasControls(text)
+                            ? "is binary, not text"
+                            : "is in Latin-1 or the like, not UTF-8");
+        }
+    }
+
+    /**
+     * The text of bytes that mean something only where they are ASCII, as those of PEM. What stands
+     * around that may be in any encoding with the same ASCII: each byte is a character.
+     *
+     * @throws WrongEncoding if they are in UTF-16
+     */
+    public static String ascii(byte[] bytes) throws WrongEncoding {
+        checkNotUtf16(bytes);
+        return new String(bytes, ISO_8859_1);
+    }
+
+    /**
+     * A secret that a file holds: text without what editors put around it, or random bytes without
+     * a line end.
+     *
+     * @throws WrongEncoding if it is text in another encoding
+     */
+    public static byte[] secret(byte[] bytes) throws WrongEncoding {
+        try {
+            return decode(bytes).stripTrailing().getBytes(UTF_8);
+        } catch (WrongEncoding e) {
+            return withoutLineEnd(random(bytes, e));
+        }
+    }
+
+    /**
+     * The same of a line, of which each blank counts.
+     *
+     * @throws WrongEncoding if it is text in another encoding
+     */
+    public static byte[] secretLine(byte[] line) throws WrongEncoding {
+        try {
+            decode(line);
+        } catch (WrongEncoding e) {
+            random(line, e);
+        }
+        return withoutLineEnd(withoutMark(line));
+    }
+
+    /** The bytes, unless they look like text in another encoding. */
+    private static byte[] random(byte[] bytes, WrongEncoding cause) throws WrongEncoding {
+        if (hasZeros(bytes) || isMostlyAscii(bytes)) {
+            throw cause;
+        }
+        return bytes;
+    }
+
+    private static byte[] withoutLineEnd(byte[] bytes) {
+        int length = bytes.length;
+        while (length > 0 && (bytes[length - 1] == '\n' || bytes[length - 1] == '\r')) {
+            length--;
+        }
+        return Arrays.copyOf(bytes, length);
+    }
+
+    /** The same without a byte order mark of UTF-8. */
+    private static byte[] withoutMark(byte[] bytes) {
+        return bytes.length >= MARK.length
+                        && Arrays.equals(bytes, 0, MARK.length, MARK, 0, MARK.length)
+                ? Arrays.copyOfRange(bytes, MARK.length, bytes.length)
+                : bytes;
+    }
+
+    /** The text without blanks around it, also without no-break ones, as web pages have them. */
+    public static String strip(String text) {
+        int from = 0;
+        int to = text.length();
+        while (from < to && isBlank(text.charAt(from))) {
+            from++;
+        }
+        while (from < to && isBlank(text.charAt(to - 1))) {
+            to--;
+        }
+        return text.substring(from, to);
+    }
+
+    private static boolean isBlank(char each) {
+        return Character.isWhitespace(each) || Character.isSpaceChar(each);
+    }
+
+    private static void checkNotUtf16(byte[] bytes) throws WrongEncoding {
+        int mark = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
+        if (mark == 0xFEFF || mark == 0xFFFE || hasZeros(bytes)) {
+            throw new WrongEncoding("is in UTF-16");
+        }
+    }
+
+    /** True if every other byte is mostly zero: UTF-16 of a Western text has that. */
+    private static boolean hasZeros(byte[] bytes) {
+        int[] zeros = new int[2];
+        for (int i = 0; i < bytes.length; i++) {
+            if (bytes[i] == 0) {
+                zeros[i % 2]++;
+            }
+        }
+        int pairs = bytes.length / 2;
+        return Math.min(zeros[0], zeros[1]) == 0 && Math.max(zeros[0], zeros[1]) * 2 > pairs;
+    }
+
+    private static boolean hasControls(byte[] bytes) {
+        for (byte each : bytes) {
+            if (each >= 0 && each < ' ' && "\t\n\f\r".indexOf(each) < 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** True of words with a few letters of Latin-1, and next to never of random bytes. */
+    private static boolean isMostlyAscii(byte[] bytes) {
+        int ascii = 0;
+        for (byte each : bytes) {
+            ascii += each > 0 ? 1 : 0;
+        }
+        int quarters = bytes.length < 16 ? 2 : 3; // random ones are longer
+        return !hasControls(bytes) && ascii * 4 >= bytes.length * quarters;
+    }
+}

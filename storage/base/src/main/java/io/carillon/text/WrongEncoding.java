@@ -1,0 +1,19 @@
+package io.carillon.text;
+
+import java.nio.charset.CharacterCodingException;
+
+/** A file that is not in UTF-8; the message goes on behind the file's name. */
+public final class WrongEncoding extends CharacterCodingException {
+    private static final long serialVersionUID = 1L;
+
+    private final String fact;
+
+    WrongEncoding(String fact) {
+        this.fact = fact;
+    }
+
+    @Override
+    public String getMessage() {
+        return fact + "; save it in UTF-8";
+    }
+}

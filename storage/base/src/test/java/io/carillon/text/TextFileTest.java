@@ -1,0 +1,134 @@
+package io.carillon.text;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Text files as the world's editors save them. */
+final class TextFileTest {
+    private static final String MARK = "\uFEFF";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a", "Küche\r\n", "名前: 東京\n", "a\r\n \r\nb", "\uD83D\uDD14"})
+    void theMarkIsNoPartOfTheText(String text, @TempDir Path folder) throws IOException {
+        Path file = folder.resolve("file");
+        assertEquals(text, TextFile.read(Files.writeString(file, text)));
+        assertEquals(text, TextFile.read(Files.writeString(file, MARK + text)));
+    }
+
+    /** A file that begins with a comment would be nothing else. */
+    @Test
+    void linesOfOldMacsAreLines(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("users"), "# pumps\rann:x\r");
+        assertEquals("# pumps\nann:x\n", TextFile.read(file));
+    }
+
+    static Stream<Arguments> others() {
+        Charset windows = Charset.forName("windows-1252");
+        return Stream.of(
+                Arguments.of("UTF-16", "ann:x\r\n", UTF_16),
+                Arguments.of("UTF-16", MARK + "ann:x\r\n", UTF_16LE),
+                Arguments.of("UTF-16", MARK + "名前", UTF_16BE),
+                Arguments.of("UTF-16", "# Küche\nann:x", UTF_16LE),
+                Arguments.of("UTF-16", "ann", UTF_16BE),
+                Arguments.of("Latin-1", "Küche:x\r\n", ISO_8859_1),
+                Arguments.of("Latin-1", "ä", ISO_8859_1),
+                Arguments.of("Latin-1", "5 € – “net”\n", windows));
+    }
+
+    @MethodSource("others")
+    @ParameterizedTest
+    void otherEncodingsAreRefusedByName(String name, String text, Charset charset) {
+        byte[] bytes = text.getBytes(charset);
+        String cause = message(() -> TextFile.decode(bytes));
+        assertTrue(cause.startsWith("is in " + name), cause);
+        assertTrue(cause.endsWith("; save it in UTF-8"), cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"s3cret", "s3cret\n", "s3cret\r\n", "s3cret \n", "s3cret\t\r\n\r\n"})
+    void aSecretIsWhatSomebodyTyped(String text) throws IOException {
+        assertEquals("s3cret", new String(TextFile.secret(text.getBytes(UTF_8)), UTF_8));
+        assertEquals("s3cret", new String(TextFile.secret((MARK + text).getBytes(UTF_8)), UTF_8));
+        assertTrue(message(() -> TextFile.secret(text.getBytes(UTF_16))).contains("UTF-16"));
+    }
+
+    @Test
+    void aSecretInLatin1IsRefused() {
+        byte[] secret = "Schlüssel für Küche 3".getBytes(ISO_8859_1);
+        assertTrue(message(() -> TextFile.secret(secret)).contains("Latin-1"));
+    }
+
+    /** As {@code openssl rand 32} makes them. */
+    @Test
+    void randomBytesAreASecretToo() throws IOException {
+        Random random = new Random(1);
+        for (int i = 0; i < 1_000; i++) {
+            byte[] secret = new byte[32];
+            random.nextBytes(secret);
+            secret[31] = ' '; // a byte as any other
+            assertArrayEquals(secret, TextFile.secret(secret));
+            byte[] withLineEnd = Arrays.copyOf(secret, 33);
+            withLineEnd[32] = '\n';
+            assertArrayEquals(secret, TextFile.secret(withLineEnd));
+        }
+    }
+
+    /** Somebody who asks for a password takes it as it was typed. */
+    @Test
+    void blanksOfALineCount() throws IOException {
+        assertArrayEquals(
+                " s3cret \t".getBytes(UTF_8), TextFile.secretLine(" s3cret \t\r".getBytes(UTF_8)));
+        byte[] random = {(byte) 0xFF, 1, 2, (byte) 0x80, ' '};
+        assertArrayEquals(random, TextFile.secretLine(random));
+        assertTrue(message(() -> TextFile.secretLine("ann\r".getBytes(UTF_16))).contains("UTF-16"));
+        assertTrue(
+                message(() -> TextFile.secretLine("grün".getBytes(ISO_8859_1)))
+                        .contains("Latin-1"));
+    }
+
+    /** What stands around PEM was written by somebody else. */
+    @Test
+    void onlyAsciiCounts() throws IOException {
+        assertEquals("Zoë BEGIN", TextFile.ascii("Zoë BEGIN".getBytes(ISO_8859_1)));
+        assertTrue(message(() -> TextFile.ascii("BEGIN".getBytes(UTF_16LE))).contains("UTF-16"));
+    }
+
+    @Test
+    void onlyShellsKnowTheHomeFolder() {
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        assertEquals(home + "/data", HomePath.expand("~/data"));
+        for (String path : List.of("/a/~/b", "~ann/b", "./~/b", "~", "")) {
+            assertEquals(path, HomePath.expand(path));
+        }
+    }
+
+    private interface Reading {
+        Object read() throws IOException;
+    }
+
+    private static String message(Reading reading) {
+        return String.valueOf(assertThrows(WrongEncoding.class, reading::read).getMessage());
+    }
+}
