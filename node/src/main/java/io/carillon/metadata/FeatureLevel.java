@@ -1,0 +1,81 @@
+package io.carillon.metadata;
+
+import io.carillon.loop.AnyThread;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The cluster's feature level as this node knows it. It decides which formats may be written or
+ * sent, and never decreases.
+ *
+ * <p>Nodes learn of a new level at slightly different times, and a new node may lead a shard before
+ * it has learned the level. So always read and accept all supported formats.
+ */
+@AnyThread
+public final class FeatureLevel {
+    /** The formats of the releases that had no feature level. */
+    public static final int INITIAL = 1;
+
+    /** The metadata store, and the other formats of the release that introduced it. */
+    public static final int V2 = 2;
+
+    /** The highest level that this release supports. */
+    public static final int LATEST = V2;
+
+    private final Map<Integer, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
+    private volatile int current;
+
+    public FeatureLevel(int initial) {
+        current = initial;
+    }
+
+    public static FeatureLevel latest() {
+        return new FeatureLevel(LATEST);
+    }
+
+    public int current() {
+        return current;
+    }
+
+    public boolean isAtLeast(int level) {
+        return current >= level;
+    }
+
+    /**
+     * Guards a call that needs a level.
+     *
+     * @param feature the subject of the error message, such as "creating an API token"
+     * @throws MetadataException if the cluster is below that level
+     */
+    public void require(int level, String feature) {
+        if (!isAtLeast(level)) {
+            throw new MetadataException(
+                    MetadataException.Reason.FEATURE_LEVEL,
+                    ("%s requires feature level %d, but the current level is %d; upgrade all nodes,"
+                                    + " then run: carillonctl cluster finalize")
+                            .formatted(feature, level, current));
+        }
+    }
+
+    /** Completes once the level is reached, on the metadata loop. Callbacks must not block. */
+    public CompletableFuture<Void> reached(int level) {
+        CompletableFuture<Void> reached =
+                awaited.computeIfAbsent(level, _ -> new CompletableFuture<>());
+        if (isAtLeast(level)) {
+            reached.complete(null);
+        }
+        return reached.copy();
+    }
+
+    /** Called by the metadata store, on one thread, when it learns of a committed level. */
+    public void raise(int level) {
+        current = Math.max(current, level);
+        awaited.forEach(
+                (needed, reached) -> {
+                    if (needed <= level) {
+                        reached.complete(null);
+                    }
+                });
+    }
+}
