@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
+import com.google.protobuf.Struct;
 import io.carillon.api.v1.PublishBatchRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,15 +91,30 @@ public final class Audit {
     }
 
     private static boolean isShown(FieldDescriptor field) {
-        return !field.isRepeated() && field.getJavaType() != JavaType.BYTE_STRING;
+        return !field.isRepeated()
+                && field.getJavaType() != JavaType.BYTE_STRING
+                && !field.getOptions().getDebugRedact();
     }
 
     private static String text(Object value) {
         return switch (value) {
+            case Struct config -> shorten(keys("", config).toList().toString());
             case Message message -> describe(message);
             case String text -> "'" + shorten(text) + "'";
             default -> value.toString();
         };
+    }
+
+    /** The values of a definition may be secrets. */
+    private static Stream<String> keys(String prefix, Struct config) {
+        return config.getFieldsMap().entrySet().stream()
+                .flatMap(
+                        each ->
+                                each.getValue().hasStructValue()
+                                        ? keys(
+                                                prefix + each.getKey() + ".",
+                                                each.getValue().getStructValue())
+                                        : Stream.of(prefix + each.getKey()));
     }
 
     private static String shorten(String text) {

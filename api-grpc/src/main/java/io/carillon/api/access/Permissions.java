@@ -9,6 +9,7 @@ import io.carillon.api.v1.BanServiceGrpc;
 import io.carillon.api.v1.BridgeServiceGrpc;
 import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc;
+import io.carillon.api.v1.ConnectorServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
 import io.carillon.api.v1.ImportServiceGrpc;
 import io.carillon.api.v1.ListDeadLettersRequest;
@@ -17,6 +18,7 @@ import io.carillon.api.v1.ListRetainedRequest;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc;
 import io.carillon.api.v1.SinkServiceGrpc;
+import io.carillon.api.v1.TokenServiceGrpc;
 import io.carillon.api.v1.TraceRequest;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.grpc.MethodDescriptor;
@@ -53,6 +55,10 @@ public final class Permissions {
                 BanServiceGrpc.getListBansMethod(),
                 BridgeServiceGrpc.getListBridgesMethod(),
                 SinkServiceGrpc.getListSinksMethod(),
+                ConnectorServiceGrpc.getListConnectorsMethod(),
+                ConnectorServiceGrpc.getListConnectorKeysMethod(),
+                ConnectorServiceGrpc.getGetSinkMethod(),
+                ConnectorServiceGrpc.getGetBridgeMethod(),
                 SinkServiceGrpc.getGetSinkSchemaMethod(),
                 SinkServiceGrpc.getListDeadLettersMethod(),
                 MaintenanceServiceGrpc.getGetConfigurationMethod(),
@@ -86,6 +92,20 @@ public final class Permissions {
                 MessageServiceGrpc.getPublishMethod(),
                 MessageServiceGrpc.getPublishBatchMethod(),
                 SinkServiceGrpc.getTestSinkMethod(),
+                ConnectorServiceGrpc.getPutSinkMethod(),
+                ConnectorServiceGrpc.getPatchSinkMethod(),
+                ConnectorServiceGrpc.getDeleteSinkMethod(),
+                ConnectorServiceGrpc.getCheckSinkMethod(),
+                ConnectorServiceGrpc.getPutBridgeMethod(),
+                ConnectorServiceGrpc.getPatchBridgeMethod(),
+                ConnectorServiceGrpc.getDeleteBridgeMethod(),
+                ConnectorServiceGrpc.getCheckBridgeMethod(),
+                ConnectorServiceGrpc.getPauseBridgeMethod(),
+                ConnectorServiceGrpc.getResumeBridgeMethod(),
+                TokenServiceGrpc.getListTokensMethod(),
+                TokenServiceGrpc.getCreateTokenMethod(),
+                TokenServiceGrpc.getPutTokenMethod(),
+                TokenServiceGrpc.getRevokeTokenMethod(),
                 SinkServiceGrpc.getGetDeadLetterMethod(),
                 SinkServiceGrpc.getPurgeDeadLettersMethod(),
                 SinkServiceGrpc.getSkipSinkMessagesMethod(),

@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,10 @@ final class HttpApi {
                 }
             }
         }
-        this.routes = Route.all(calls.keySet());
+        this.routes =
+                Route.all(calls.keySet()).stream()
+                        .filter(each -> calls.containsKey(each.call()))
+                        .toList();
     }
 
     void serve(Exchange exchange) throws IOException {
@@ -90,11 +94,15 @@ final class HttpApi {
 
     private Optional<Route> route(HttpMethod verb, String path) throws Problem {
         List<Route> found = routes.stream().filter(each -> each.matches(path)).toList();
-        Optional<Route> route = found.stream().filter(each -> each.verb().equals(verb)).findAny();
+        Optional<Route> route =
+                found.stream()
+                        .filter(each -> each.verb().equals(verb))
+                        .max(Comparator.comparingInt(Route::specificity));
         if (route.isEmpty() && !found.isEmpty()) {
             String verbs =
                     found.stream()
                             .map(each -> each.verb().name())
+                            .distinct()
                             .collect(Collectors.joining(", "));
             throw new Problem(
                             HttpResponseStatus.METHOD_NOT_ALLOWED,

@@ -93,7 +93,7 @@ public final class OpenApi {
                 route.verb().name().toLowerCase(Locale.ROOT)
                         + "_"
                         + route.path().replaceAll("\\W+", "_").replaceFirst("_$", "");
-        boolean plain = Route.PLAIN.contains(route);
+        boolean plain = PlainRoutes.ALL.contains(route);
         Map<String, Object> operation =
                 object(
                         "operationId", plain ? plainName : route.call().replace('/', '_'),
@@ -107,6 +107,8 @@ public final class OpenApi {
                     object(
                             "content",
                             object(Responses.JSON, media(schemas.of(call.getInputType())))));
+        } else if (route.form() == Form.FIELD) {
+            operation.put("requestBody", object("content", bodyField(route, call.getInputType())));
         } else if (route.form() == Form.PUBLISH) {
             operation.put(
                     "requestBody",
@@ -119,9 +121,20 @@ public final class OpenApi {
         return operation;
     }
 
+    private Object bodyField(Route route, Descriptor request) {
+        FieldDescriptor field =
+                request.getFields().stream()
+                        .filter(each -> each.getJsonName().equals(route.bodyField()))
+                        .findAny()
+                        .orElseThrow();
+        return field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                ? object(Responses.JSON, media(schemas.of(field.getMessageType())))
+                : object(Responses.BYTES, binary());
+    }
+
     private String description(Route route, MethodDescriptor call) {
         return switch (route.form()) {
-            case BODY, QUERY -> schemas.comment(call);
+            case BODY, QUERY, FIELD -> schemas.comment(call);
             case PUBLISH ->
                     "Publishes the body. At QoS 1, the default, and QoS 2 the status 200 means stored, as PUBACK does. Role: admin.";
             case GET_RETAINED ->
@@ -150,7 +163,10 @@ public final class OpenApi {
                                                 object("type", "string"))));
         for (FieldDescriptor field : request.getFields()) {
             String name = field.getJsonName();
-            if (route.form() == Form.QUERY && !route.field().equals(Optional.of(name))) {
+            boolean inQuery =
+                    route.form() == Form.QUERY
+                            || (route.form() == Form.FIELD && !name.equals(route.bodyField()));
+            if (inQuery && !route.field().equals(Optional.of(name))) {
                 all.add(object("name", name, "in", "query", "schema", schemas.of(field)));
             } else if (route.form() == Form.PUBLISH
                     && PublishParameters.HEADERS.containsKey(name)) {

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.Struct;
 import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.http.Route.Form;
 import io.carillon.api.v1.ListRetainedRequest;
@@ -28,25 +29,35 @@ final class Requests {
     static Message read(
             Route route, Url url, HttpHeaders headers, byte[] body, Message.Builder request)
             throws Problem {
-        String rest = Url.decode(url.path().substring(route.fixed().length()));
-        if (route.form() != Form.QUERY && route.form() != Form.PUBLISH && !url.query().isEmpty()) {
+        String rest = Url.decode(route.value(url.path()));
+        boolean takesBoth = route.form() == Form.PUBLISH || route.form() == Form.FIELD;
+        if (route.form() != Form.QUERY && !takesBoth && !url.query().isEmpty()) {
             throw Problem.invalid(
                     "this route takes no query"
                             + (route.form() == Form.BODY
                                     ? "; send the fields as JSON in the body"
                                     : ""));
         }
-        if (route.form() != Form.BODY && route.form() != Form.PUBLISH) {
+        if (route.form() != Form.BODY && !takesBoth) {
             requireNoBody(route, body);
         }
         return switch (route.form()) {
-            case BODY -> json(body, request);
-            case QUERY -> {
+            case BODY -> {
+                json(body, request);
+                if (route.field().isPresent()) {
+                    setFromPath(request, route.field().get(), rest);
+                }
+                yield request.build();
+            }
+            case QUERY, FIELD -> {
                 for (Map.Entry<String, String> each : url.query()) {
                     set(request, each.getKey(), each.getValue());
                 }
+                if (route.form() == Form.FIELD) {
+                    setFromBody(request, field(request, route.bodyField()), body);
+                }
                 if (route.field().isPresent()) {
-                    set(request, route.field().get(), rest);
+                    setFromPath(request, route.field().get(), rest);
                 }
                 LosslessJson.checkEnums(request);
                 yield request.build();
@@ -98,22 +109,47 @@ final class Requests {
         return request.build();
     }
 
-    /** Sets a field from a parameter; one of a duration may be a number of seconds. */
+    private static void setFromBody(Message.Builder request, FieldDescriptor field, byte[] body)
+            throws Problem {
+        if (request.hasField(field)) {
+            throw Problem.invalid(field.getJsonName() + " is the body; remove it from the query");
+        }
+        request.setField(
+                field,
+                switch (field.getJavaType()) {
+                    case STRING -> Url.utf8(body, "the body");
+                    case BYTE_STRING -> ByteString.copyFrom(body);
+                    default -> json(body, request.newBuilderForField(field));
+                });
+    }
+
+    private static void setFromPath(Message.Builder request, String path, String value)
+            throws Problem {
+        String[] names = path.split("\\.", 2);
+        FieldDescriptor field = field(request, names[0]);
+        if (names.length > 1) {
+            setFromPath(request.getFieldBuilder(field), names[1], value);
+            return;
+        }
+        Object given = request.hasField(field) ? request.getField(field) : null;
+        set(request, path, value);
+        if (given != null && !given.equals(request.getField(field))) {
+            throw Problem.invalid("the field " + path + " differs from the path; remove the field");
+        }
+    }
+
+    private static FieldDescriptor field(Message.Builder request, String name) throws Problem {
+        for (FieldDescriptor field : request.getDescriptorForType().getFields()) {
+            if (field.getJsonName().equals(name) || field.getName().equals(name)) {
+                return field;
+            }
+        }
+        throw Problem.invalid("there is no parameter '" + name + "'; " + known(request));
+    }
+
+    /** Sets a field from a parameter; a duration may be a number of seconds. */
     static void set(Message.Builder request, String name, String value) throws Problem {
-        FieldDescriptor field =
-                request.getDescriptorForType().getFields().stream()
-                        .filter(
-                                each ->
-                                        each.getJsonName().equals(name)
-                                                || each.getName().equals(name))
-                        .findAny()
-                        .orElseThrow(
-                                () ->
-                                        Problem.invalid(
-                                                "there is no parameter '"
-                                                        + name
-                                                        + "'; "
-                                                        + known(request)));
+        FieldDescriptor field = field(request, name);
         JsonObject json = new JsonObject();
         json.addProperty(
                 name,
@@ -134,6 +170,11 @@ final class Requests {
             PARSER.merge(json, request);
         } catch (InvalidProtocolBufferException e) {
             String cause = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            // The parser quotes a misplaced value, which may contain a secret.
+            cause = cause.replaceFirst("(but (found|got)):? .*", "$1 another type");
+            if (request instanceof Struct.Builder) {
+                throw Problem.invalid(what + " must be a JSON object: " + cause);
+            }
             throw Problem.invalid(
                     what
                             + " can't be read ("

@@ -1,7 +1,5 @@
 package io.carillon.api.http;
 
-import static io.netty.handler.codec.http.HttpMethod.DELETE;
-import static io.netty.handler.codec.http.HttpMethod.GET;
 import static io.netty.handler.codec.http.HttpMethod.POST;
 
 import io.netty.handler.codec.http.HttpMethod;
@@ -11,12 +9,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The way from a request to a call of the admin API.
+ * Maps an HTTP request to a call of the admin API.
  *
- * @param path below {@value #PREFIX}; a field of the request in braces takes all the rest
+ * @param path below {@value #PREFIX}; may name one field of the request in braces, dotted if it is
+ *     nested
  * @param call as SERVICE/METHOD
+ * @param bodyField the field that the body fills, for {@link Form#FIELD}
  */
-record Route(HttpMethod verb, String path, String call, Form form) {
+record Route(HttpMethod verb, String path, String call, Form form, String bodyField) {
     static final String PREFIX = "/api/v1/";
 
     /** How request and answer are written. */
@@ -25,6 +25,8 @@ record Route(HttpMethod verb, String path, String call, Form form) {
         BODY,
         /** Path and query have its fields. */
         QUERY,
+        /** The body is one field: raw for a string or bytes, else JSON. The rest is as in QUERY. */
+        FIELD,
         /** The body is the payload; query and headers have the rest. */
         PUBLISH,
         /** The answer is the one retained message of a topic. */
@@ -33,51 +35,14 @@ record Route(HttpMethod verb, String path, String call, Form form) {
         DELETE_RETAINED
     }
 
-    /** The routes that people expect, beside one for each call. */
-    static final List<Route> PLAIN =
-            List.of(
-                    new Route(POST, "publish/{topic}", "MessageService/Publish", Form.PUBLISH),
-                    new Route(POST, "publish", "MessageService/PublishBatch", Form.BODY),
-                    query(GET, "subscribe/{filter}", "MessageService/Subscribe"),
-                    query(GET, "subscriptions", "MessageService/ListSubscriptions"),
-                    query(GET, "retained", "MessageService/ListRetained"),
-                    new Route(
-                            GET,
-                            "retained/{topic}",
-                            "MessageService/ListRetained",
-                            Form.GET_RETAINED),
-                    new Route(
-                            DELETE,
-                            "retained/{topic}",
-                            "MessageService/Publish",
-                            Form.DELETE_RETAINED),
-                    query(GET, "clients", "ClientService/ListClients"),
-                    query(GET, "clients/{clientId}", "ClientService/GetClient"),
-                    query(DELETE, "clients/{clientId}", "ClientService/DisconnectClient"),
-                    query(DELETE, "sessions/{clientId}", "ClientService/DeleteSession"),
-                    query(GET, "queues/{clientId}", "ClientService/ListQueue"),
-                    query(DELETE, "queues/{clientId}", "ClientService/PurgeQueue"),
-                    query(GET, "explain", "DiagnosisService/Explain"),
-                    query(GET, "trace", "DiagnosisService/Trace"),
-                    query(GET, "cluster", "ClusterService/GetCluster"),
-                    query(GET, "shards", "ClusterService/ListShards"),
-                    query(GET, "bans", "BanService/ListBans"),
-                    query(DELETE, "bans/{value}", "BanService/LiftBan"),
-                    query(GET, "users", "UserService/ListUsers"),
-                    query(DELETE, "users/{name}", "UserService/RemoveUser"),
-                    query(GET, "sinks", "SinkService/ListSinks"),
-                    query(GET, "dead-letters/{name}", "SinkService/ListDeadLetters"),
-                    query(DELETE, "dead-letters/{name}", "SinkService/PurgeDeadLetters"),
-                    query(GET, "bridges", "BridgeService/ListBridges"));
-
-    private static Route query(HttpMethod verb, String path, String call) {
-        return new Route(verb, path, call, Form.QUERY);
+    Route(HttpMethod verb, String path, String call, Form form) {
+        this(verb, path, call, form, "");
     }
 
     /** The plain routes, and one for each of the calls. */
     static List<Route> all(Collection<String> calls) {
         return Stream.concat(
-                        PLAIN.stream(),
+                        PlainRoutes.ALL.stream(),
                         calls.stream().map(call -> new Route(POST, call, call, Form.BODY)))
                 .toList();
     }
@@ -87,7 +52,7 @@ record Route(HttpMethod verb, String path, String call, Form form) {
         int brace = path.indexOf('{');
         return brace < 0
                 ? Optional.empty()
-                : Optional.of(path.substring(brace + 1, path.length() - 1));
+                : Optional.of(path.substring(brace + 1, path.indexOf('}')));
     }
 
     /**
@@ -98,7 +63,23 @@ record Route(HttpMethod verb, String path, String call, Form form) {
     boolean matches(String asked) {
         return field().isEmpty()
                 ? asked.equals(fixed())
-                : asked.startsWith(fixed()) && asked.length() > fixed().length();
+                : asked.startsWith(fixed())
+                        && asked.endsWith(suffix())
+                        && asked.length() > fixed().length() + suffix().length();
+    }
+
+    /** The value of the path's field in a matching path, still percent-encoded. */
+    String value(String asked) {
+        return asked.substring(fixed().length(), asked.length() - suffix().length());
+    }
+
+    /** Of several matching routes, the one with the most literal characters wins. */
+    int specificity() {
+        return fixed().length() + suffix().length();
+    }
+
+    private String suffix() {
+        return field().isEmpty() ? "" : path.substring(path.indexOf('}') + 1);
     }
 
     /** The beginning of all its paths. */

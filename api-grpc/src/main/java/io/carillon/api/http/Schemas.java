@@ -110,6 +110,9 @@ final class Schemas {
         if (message.getFullName().equals("google.protobuf.Duration")) {
             return object("type", "string", "pattern", "^-?[0-9]+(\\.[0-9]+)?s$");
         }
+        if (message.getFullName().equals("google.protobuf.Struct")) {
+            return object("type", "object", "additionalProperties", true);
+        }
         String declared = message.getFullName().substring(HttpApi.PACKAGE.length());
         String name = RENAMED.getOrDefault(declared, declared);
         Map<String, Object> properties = new LinkedHashMap<>();

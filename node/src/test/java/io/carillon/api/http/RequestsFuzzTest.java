@@ -21,7 +21,8 @@ class RequestsFuzzTest {
 
     private static void read(byte[] data) {
         for (Route.Form form : Route.Form.values()) {
-            Route route = new Route(HttpMethod.POST, "{topic}", "MessageService/Publish", form);
+            Route route =
+                    new Route(HttpMethod.POST, "{topic}", "MessageService/Publish", form, "expiry");
             try {
                 Url url =
                         Url.of(

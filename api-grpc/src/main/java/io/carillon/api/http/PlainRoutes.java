@@ -1,0 +1,87 @@
+package io.carillon.api.http;
+
+import static io.netty.handler.codec.http.HttpMethod.DELETE;
+import static io.netty.handler.codec.http.HttpMethod.GET;
+import static io.netty.handler.codec.http.HttpMethod.PATCH;
+import static io.netty.handler.codec.http.HttpMethod.POST;
+import static io.netty.handler.codec.http.HttpMethod.PUT;
+
+import io.carillon.api.http.Route.Form;
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.List;
+
+/** The REST routes with resource paths, in addition to POST SERVICE/METHOD for every call. */
+final class PlainRoutes {
+    static final List<Route> ALL =
+            List.of(
+                    new Route(POST, "publish/{topic}", "MessageService/Publish", Form.PUBLISH),
+                    new Route(POST, "publish", "MessageService/PublishBatch", Form.BODY),
+                    query(GET, "subscribe/{filter}", "MessageService/Subscribe"),
+                    query(GET, "subscriptions", "MessageService/ListSubscriptions"),
+                    query(GET, "retained", "MessageService/ListRetained"),
+                    new Route(
+                            GET,
+                            "retained/{topic}",
+                            "MessageService/ListRetained",
+                            Form.GET_RETAINED),
+                    new Route(
+                            DELETE,
+                            "retained/{topic}",
+                            "MessageService/Publish",
+                            Form.DELETE_RETAINED),
+                    query(GET, "clients", "ClientService/ListClients"),
+                    query(GET, "clients/{clientId}", "ClientService/GetClient"),
+                    query(DELETE, "clients/{clientId}", "ClientService/DisconnectClient"),
+                    query(DELETE, "sessions/{clientId}", "ClientService/DeleteSession"),
+                    query(GET, "queues/{clientId}", "ClientService/ListQueue"),
+                    query(DELETE, "queues/{clientId}", "ClientService/PurgeQueue"),
+                    query(GET, "explain", "DiagnosisService/Explain"),
+                    query(GET, "trace", "DiagnosisService/Trace"),
+                    query(GET, "cluster", "ClusterService/GetCluster"),
+                    query(GET, "shards", "ClusterService/ListShards"),
+                    query(GET, "bans", "BanService/ListBans"),
+                    query(DELETE, "bans/{value}", "BanService/LiftBan"),
+                    query(GET, "users", "UserService/ListUsers"),
+                    query(DELETE, "users/{name}", "UserService/RemoveUser"),
+                    query(GET, "sinks", "SinkService/ListSinks"),
+                    query(GET, "dead-letters/{name}", "SinkService/ListDeadLetters"),
+                    query(DELETE, "dead-letters/{name}", "SinkService/PurgeDeadLetters"),
+                    query(GET, "bridges", "BridgeService/ListBridges"),
+                    query(GET, "connectors", "ConnectorService/ListConnectors"),
+                    query(GET, "connector-keys", "ConnectorService/ListConnectorKeys"),
+                    query(GET, "sinks/{name}", "ConnectorService/GetSink"),
+                    field(PUT, "sinks/{name}", "ConnectorService/PutSink", "config"),
+                    field(PATCH, "sinks/{name}", "ConnectorService/PatchSink", "config"),
+                    body(POST, "sinks/{name}/test", "ConnectorService/CheckSink"),
+                    query(POST, "sinks/{name}/pause", "SinkService/PauseSink"),
+                    query(POST, "sinks/{name}/resume", "SinkService/ResumeSink"),
+                    query(DELETE, "sinks/{name}", "ConnectorService/DeleteSink"),
+                    query(GET, "bridges/{name}", "ConnectorService/GetBridge"),
+                    field(PUT, "bridges/{name}", "ConnectorService/PutBridge", "config"),
+                    field(PATCH, "bridges/{name}", "ConnectorService/PatchBridge", "config"),
+                    body(POST, "bridges/{name}/test", "ConnectorService/CheckBridge"),
+                    query(POST, "bridges/{name}/pause", "ConnectorService/PauseBridge"),
+                    query(POST, "bridges/{name}/resume", "ConnectorService/ResumeBridge"),
+                    query(DELETE, "bridges/{name}", "ConnectorService/DeleteBridge"),
+                    query(GET, "tokens", "TokenService/ListTokens"),
+                    body(POST, "tokens", "TokenService/CreateToken"),
+                    body(PUT, "tokens/{name}", "TokenService/PutToken"),
+                    query(DELETE, "tokens/{name}", "TokenService/RevokeToken"));
+
+    private PlainRoutes() {}
+
+    /** Path and query have the fields of the request. */
+    private static Route query(HttpMethod verb, String path, String call) {
+        return new Route(verb, path, call, Form.QUERY);
+    }
+
+    /** The body is the request as JSON; the path may set one field. */
+    private static Route body(HttpMethod verb, String path, String call) {
+        return new Route(verb, path, call, Form.BODY);
+    }
+
+    /** The body is one field of the request; path and query have the others. */
+    private static Route field(HttpMethod verb, String path, String call, String field) {
+        return new Route(verb, path, call, Form.FIELD, field);
+    }
+}
