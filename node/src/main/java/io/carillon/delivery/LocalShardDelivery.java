@@ -1,5 +1,6 @@
 package io.carillon.delivery;
 
+import io.carillon.record.SelectedMember;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -13,9 +14,9 @@ import io.carillon.topic.Targets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The ways of a node without others: it leads all shards. */
+/** Delivers messages to the shards of a standalone node. */
 public final class LocalShardDelivery implements ShardDelivery {
-    /** What is read of them is of a former start: nobody is there any more. */
+    /** Only read back after a restart, when the transient sessions are gone. */
     private static final long FORMER_TRANSIENTS = -1;
 
     private final int firstShardLoop;
@@ -35,9 +36,11 @@ public final class LocalShardDelivery implements ShardDelivery {
     }
 
     @Override
-    public long place(Subscriber member) {
+    public SelectedMember locate(String sharedFilter, Subscriber member) {
         int deliveryLoop = member.deliveryLoop();
-        return deliveryLoop < firstShardLoop ? FORMER_TRANSIENTS : deliveryLoop - firstShardLoop;
+        return deliveryLoop < firstShardLoop
+                ? new SelectedMember.OnNode(sharedFilter, FORMER_TRANSIENTS)
+                : new SelectedMember.InShard(sharedFilter, deliveryLoop - firstShardLoop);
     }
 
     @Override
@@ -60,16 +63,16 @@ public final class LocalShardDelivery implements ShardDelivery {
         }
     }
 
-    /** Who was chosen before a crash was one of its shard, or is gone with its connection. */
+    /** After a restart only the shard is known; a transient member went with its connection. */
     private void deliver(
             Publication publication, SharedSelection.One one, @Nullable PublishReceipt receipt) {
         Target member = one.target();
         if (member != null) {
             deliver(publication, member.subscriber().deliveryLoop(), member.alone(), receipt);
-        } else if (one.selected().place() != FORMER_TRANSIENTS) {
-            Purpose purpose = new Purpose.Member(one.selected().sharedFilter());
+        } else if (one.selected() instanceof SelectedMember.InShard(String filter, int shard)) {
+            Purpose purpose = new Purpose.Member(filter);
             ShardMessage shardMessage = new ShardMessage(publication, purpose, null);
-            shards.give((int) one.selected().place(), shardMessage, share(receipt));
+            shards.give(shard, shardMessage, share(receipt));
         }
     }
 

@@ -157,8 +157,8 @@ public final class Router implements MessageRouter, ShardRouter {
     }
 
     private SharedSelection.One one(TopicFilter sharedFilter, Target member) {
-        long place = shardDelivery.place(member.subscriber());
-        return new SharedSelection.One(new SelectedMember(sharedFilter.text(), place), member);
+        SelectedMember selected = shardDelivery.locate(sharedFilter.text(), member.subscriber());
+        return new SharedSelection.One(selected, member);
     }
 
     @Override

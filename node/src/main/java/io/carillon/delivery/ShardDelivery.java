@@ -11,31 +11,21 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The ways of publications to whatever is not at an event loop of this node: shards, and other
- * nodes. Any thread; never blocks.
- */
+/** Delivers publications to shards and other nodes. Any thread; never blocks. */
 public interface ShardDelivery {
-    /**
-     * Gives a publication to the shard that retains messages of its topic. Opens a share of the
-     * receipt.
-     */
+    /** Sends a retained message to the shard of its topic. Opens a share of the receipt. */
     void retain(Publication publication, @Nullable PublishReceipt receipt);
 
-    /**
-     * Where a member is, or the one that stands in for it; see {@link SelectedMember#place}. Any
-     * thread.
-     */
-    long place(Subscriber member);
+    /** The shard or node of a shared subscription's member. */
+    SelectedMember locate(String sharedFilter, Subscriber member);
 
     /**
-     * Hands a publication out to subscribers, in the order of the calls of one thread. Opens shares
-     * of the receipt before it returns, and is done with each once its part is stored.
+     * Delivers a publication, in the order of one thread's calls. Opens shares of the receipt
+     * before it returns, and completes each once its part is stored.
      *
-     * @param deliveryLoops all delivery loops of the match; those of event loops are not its
-     *     business
-     * @param members the picked members of shared subscriptions that are not at an event loop
-     * @param chosen those that were chosen for good, and are not at an event loop
+     * @param deliveryLoops the whole match; local event loops in it are skipped
+     * @param members members of shared subscriptions that were picked for this attempt
+     * @param chosen members whose destination is stored with the message
      */
     void deliver(
             Publication publication,
@@ -44,10 +34,7 @@ public interface ShardDelivery {
             List<SharedSelection.One> chosen,
             @Nullable PublishReceipt receipt);
 
-    /**
-     * The last messages of QoS 0 that were lost as nobody led that shard, newest first. None where
-     * this node leads all.
-     */
+    /** The latest QoS 0 messages dropped because the shard had no leader, newest first. */
     default CompletableFuture<List<DropRecord>> lost(int shard) {
         return CompletableFuture.completedFuture(List.of());
     }

@@ -158,7 +158,11 @@ public final class Rows {
         row.putNumber(inbound.picks().size());
         for (SelectedMember selected : inbound.picks()) {
             row.putText(selected.sharedFilter());
-            row.putNumber(selected.place());
+            row.putNumber(
+                    switch (selected) {
+                        case SelectedMember.InShard(String _, int shard) -> shard;
+                        case SelectedMember.OnNode(String _, long start) -> start; // negative
+                    });
         }
         return row.toBytes();
     }
@@ -169,7 +173,12 @@ public final class Rows {
         int count = row.getCount();
         List<SelectedMember> picks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            picks.add(new SelectedMember(row.getText(), row.getNumber()));
+            String filter = row.getText();
+            long shardOrStart = row.getNumber();
+            picks.add(
+                    shardOrStart < 0
+                            ? new SelectedMember.OnNode(filter, shardOrStart)
+                            : new SelectedMember.InShard(filter, (int) shardOrStart));
         }
         return new InboundRow(number, picks);
     }

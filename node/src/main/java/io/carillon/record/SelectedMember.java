@@ -1,11 +1,16 @@
 package io.carillon.record;
 
 /**
- * The chosen destination of a shared subscription's message: its member is chosen there, and
- * nowhere else.
- *
- * @param sharedFilter the group's name included
- * @param place a shard, for one of its durable sessions; or, below 0, what a start of a node calls
- *     itself, for one of its transient ones
+ * Where a shared subscription's message goes. It is stored with the message, so that a retry after
+ * a crash picks its member at the same destination.
  */
-public record SelectedMember(String sharedFilter, long place) {}
+public sealed interface SelectedMember {
+    /** The filter, including the group's name. */
+    String sharedFilter();
+
+    /** A durable session of this shard. */
+    record InShard(String sharedFilter, int shard) implements SelectedMember {}
+
+    /** A transient session of one incarnation of a node, identified by its negative start ID. */
+    record OnNode(String sharedFilter, long start) implements SelectedMember {}
+}

@@ -24,7 +24,7 @@ public record DeliveryLoops(int eventLoops, int shards) {
         /** A shard with its durable subscribers, led by this node. */
         SHARD,
         /** A shard that another node leads. */
-        FAR_SHARD,
+        REMOTE_SHARD,
         /** Another node with its transient subscribers. */
         PEER
     }
@@ -36,7 +36,7 @@ public record DeliveryLoops(int eventLoops, int shards) {
         if (deliveryLoop < eventLoops + shards) {
             return Kind.SHARD;
         }
-        return deliveryLoop < eventLoops + 2 * shards ? Kind.FAR_SHARD : Kind.PEER;
+        return deliveryLoop < eventLoops + 2 * shards ? Kind.REMOTE_SHARD : Kind.PEER;
     }
 
     /** The delivery loop of a shard's own subscribers. */
@@ -60,7 +60,7 @@ public record DeliveryLoops(int eventLoops, int shards) {
     public int shardOf(int deliveryLoop) {
         return switch (kind(deliveryLoop)) {
             case SHARD -> deliveryLoop - eventLoops;
-            case FAR_SHARD -> deliveryLoop - eventLoops - shards;
+            case REMOTE_SHARD -> deliveryLoop - eventLoops - shards;
             case EVENT_LOOP, PEER ->
                     throw new IllegalArgumentException("loop " + deliveryLoop + " is no shard's");
         };
@@ -81,7 +81,7 @@ public record DeliveryLoops(int eventLoops, int shards) {
         return switch (kind(deliveryLoop)) {
             case EVENT_LOOP -> TRANSIENTS;
             case SHARD -> partyOf(deliveryLoop - eventLoops);
-            case FAR_SHARD, PEER -> NO_PARTY;
+            case REMOTE_SHARD, PEER -> NO_PARTY;
         };
     }
 }

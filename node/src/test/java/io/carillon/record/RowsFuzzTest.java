@@ -72,7 +72,8 @@ class RowsFuzzTest {
                         seed(
                                 INBOUND,
                                 Rows.encode(
-                                        new InboundRow(3, List.of(new SelectedMember("f", -1))))),
+                                        new InboundRow(
+                                                3, List.of(new SelectedMember.OnNode("f", -1))))),
                         seed(
                                 ORIGIN,
                                 Rows.encode(new DeduplicationRow(new TakenNumbers(9, 5), 1_000)))));

@@ -18,7 +18,7 @@ class DeliveryLoopsTest {
             int own = deliveryLoops.shardLoop(shard);
             int far = deliveryLoops.remoteShardLoop(shard);
             assertEquals(DeliveryLoops.Kind.SHARD, deliveryLoops.kind(own));
-            assertEquals(DeliveryLoops.Kind.FAR_SHARD, deliveryLoops.kind(far));
+            assertEquals(DeliveryLoops.Kind.REMOTE_SHARD, deliveryLoops.kind(far));
             assertEquals(shard, deliveryLoops.shardOf(own));
             assertEquals(shard, deliveryLoops.shardOf(far));
             assertTrue(all.add(own) && all.add(far));

@@ -45,7 +45,8 @@ public record Routes(DeliveryLoops deliveryLoops, Function<Subscriber, String> n
     private void add(Subscriber subscriber, Set<String> nodes, Set<Integer> shards) {
         switch (deliveryLoops.kind(subscriber.deliveryLoop())) {
             case EVENT_LOOP, PEER -> nodes.add(node.apply(subscriber));
-            case SHARD, FAR_SHARD -> shards.add(deliveryLoops.shardOf(subscriber.deliveryLoop()));
+            case SHARD, REMOTE_SHARD ->
+                    shards.add(deliveryLoops.shardOf(subscriber.deliveryLoop()));
         }
     }
 }

@@ -243,7 +243,7 @@ final class ClusterProtocols {
                                 new Epoch(host.clock().millis(), 1),
                                 sender,
                                 services.pages(),
-                                traffic.dispatcher().retainedUnderWay(),
+                                traffic.dispatcher().retainedInFlight(),
                                 InterestSettings.of(bootstrapRecord.secret()),
                                 leasing.lease());
         routing.begin(interest);

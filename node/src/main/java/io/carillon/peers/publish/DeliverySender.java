@@ -26,35 +26,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives pending deliveries to whoever takes them now: a shard of this node, or another node. What
- * somebody waits for is kept until it is answered; what is not taken goes again, with all behind
- * it, to whoever takes it then. On the cluster loop, but for the counters.
+ * Sends deliveries to a local shard or another node. An awaited one is kept until acknowledged; if
+ * it is refused or the leader changes, its stream is resent in order, and receivers drop duplicates
+ * by number. On the cluster loop, except for the counter.
  */
 final class DeliverySender {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.publish");
     private static final long RETRY_MILLIS = 100;
 
-    /** In place of a frame's number: it is with a shard of this node. */
-    private static final long HERE = -1;
+    /** The frame number of a delivery to a local shard. */
+    private static final long LOCAL_FRAME = -1;
 
-    private static final long NOWHERE = 0;
+    private static final long NO_RESPONSE = 0;
 
     private final Loop loop;
     private final Shards shards;
     private final Peers peers;
     private final Supplier<ShardRouter> publisher;
 
-    /** What this start of the node calls itself. */
+    /** This node's start ID. */
     private final long source;
 
-    private final DeliveryStreams ways;
-    private final Map<Long, OutgoingPublish> underWay = new HashMap<>();
+    private final DeliveryStreams streams;
+    private final Map<Long, OutgoingPublish> inFlight = new HashMap<>();
+    private final List<OutgoingPublish> unsent = new ArrayList<>();
     private final LongAdder sentAgain = new LongAdder();
 
-    /** Begins elsewhere at each start: a late answer to an earlier one must not fit. */
+    /** Differs per incarnation, so that a late response to an earlier one matches no frame. */
     private long lastFrame;
 
-    private boolean retryComes;
+    private boolean retryScheduled;
 
     DeliverySender(
             Loop loop,
@@ -64,7 +65,7 @@ final class DeliverySender {
             Supplier<ShardRouter> publisher,
             long source,
             DeliveryBudget budget) {
-        this.ways = new DeliveryStreams(budget);
+        this.streams = new DeliveryStreams(budget);
         this.loop = loop;
         this.shards = shards;
         this.peers = peers;
@@ -72,35 +73,33 @@ final class DeliverySender {
         this.source = source;
         this.lastFrame = source >>> 2;
         for (int i = 0; i < leaders.count(); i++) {
-            ways.addShard(leaders.leader(i));
+            streams.addShard(leaders.leader(i));
         }
         leaders.listen(this::leaderChanged);
     }
 
-    /** What was sent again since it had not been taken. Any thread. */
     long sentAgain() {
         return sentAgain.sum();
     }
 
-    DeliveryStreams ways() {
-        return ways;
+    DeliveryStreams streams() {
+        return streams;
     }
 
     /**
-     * Takes it into the order of its way, and gives it at once if nothing stands before it.
+     * Appends a delivery to its stream. Call {@link #flush} after a publication's last one.
      *
-     * @param frames gets what is to be sent for it; see {@link #send}
-     * @return false if nobody takes it now and nobody waits for it: it is lost
+     * @return false if it is dropped: it is not awaited, and its stream has no receiver
      */
-    boolean give(PendingDelivery delivery, List<OutgoingPublish> frames) {
-        NodeId taker = delivery.stream().open();
+    boolean submit(PendingDelivery delivery) {
+        NodeId receiver = delivery.stream().receiver();
         if (delivery.isAwaited()) {
             enqueue(delivery);
         }
-        if (taker != null) {
-            place(delivery, taker, frames);
+        if (receiver != null) {
+            transmit(delivery, receiver);
         }
-        return taker != null || delivery.isAwaited();
+        return receiver != null || delivery.isAwaited();
     }
 
     private static void enqueue(PendingDelivery delivery) {
@@ -117,7 +116,7 @@ final class DeliverySender {
 
     /** See {@link PublishDispatcher#age}. */
     void age(long millis, long failoverMillisMax) {
-        for (DeliveryStream stream : ways.toShards()) {
+        for (DeliveryStream stream : streams.toShards()) {
             if (stream.age(millis, failoverMillisMax)) {
                 LOG.warn(
                         "shard {} has had no leader for {} ms: rejecting connections and messages that need it; restore a quorum of its replicas",
@@ -139,95 +138,99 @@ final class DeliverySender {
         }
     }
 
-    private void place(PendingDelivery delivery, NodeId taker, List<OutgoingPublish> frames) {
-        if (taker.equals(peers.self())) {
-            giveHere(delivery);
+    private void transmit(PendingDelivery delivery, NodeId receiver) {
+        if (receiver.equals(peers.self())) {
+            sendToLocalShard(delivery);
         } else {
-            outgoing(frames, taker, delivery.publication()).add(delivery);
+            frameTo(receiver, delivery.publication()).add(delivery);
         }
     }
 
-    private static OutgoingPublish outgoing(
-            List<OutgoingPublish> frames, NodeId to, Publication publication) {
-        for (OutgoingPublish each : frames) {
-            if (each.target().equals(to)) {
+    @SuppressWarnings("ReferenceEquality") // a frame left by a failed task has another message
+    private OutgoingPublish frameTo(NodeId to, Publication publication) {
+        for (OutgoingPublish each : unsent) {
+            if (each.target().equals(to) && each.publication() == publication) {
                 return each;
             }
         }
         OutgoingPublish added = new OutgoingPublish(to, publication);
-        frames.add(added);
+        unsent.add(added);
         return added;
     }
 
-    private void giveHere(PendingDelivery delivery) {
+    private void sendToLocalShard(PendingDelivery delivery) {
         ShardMessage shardMessage = delivery.part().shardMessage(delivery.publication(), source);
-        delivery.given(HERE);
+        delivery.sentIn(LOCAL_FRAME);
         Receipt receipt =
                 delivery.isAwaited()
-                        ? outcome -> loop.execute(() -> answered(delivery, HERE, outcome))
+                        ? outcome -> loop.execute(() -> settle(delivery, LOCAL_FRAME, outcome))
                         : null;
         shards.give(delivery.stream().shard(), shardMessage, receipt);
     }
 
-    void send(OutgoingPublish outgoing) {
-        if (!outgoing.isAwaited()) {
-            peers.tellOnce(outgoing.target(), outgoing.message(NOWHERE, source));
-            return;
-        }
-        long number = ++lastFrame;
-        outgoing.pending().forEach(each -> each.given(number));
-        if (peers.tell(outgoing.target(), outgoing.message(number, source))) {
-            underWay.put(number, outgoing);
-        } else {
-            returned(outgoing, number);
+    /** Sends the current publication, in one frame per node. */
+    void flush() {
+        while (!unsent.isEmpty()) {
+            send(unsent.removeFirst());
         }
     }
 
-    /** The node is not there, or takes no more. */
-    private void returned(OutgoingPublish outgoing, long number) {
+    private void send(OutgoingPublish outgoing) {
+        if (!outgoing.isAwaited()) {
+            peers.tellOnce(outgoing.target(), outgoing.message(NO_RESPONSE, source));
+            return;
+        }
+        long number = ++lastFrame;
+        outgoing.pending().forEach(each -> each.sentIn(number));
+        if (peers.tell(outgoing.target(), outgoing.message(number, source))) {
+            inFlight.put(number, outgoing);
+        } else {
+            bounce(outgoing, number);
+        }
+    }
+
+    /** The node is unreachable, or its link is full. */
+    private void bounce(OutgoingPublish outgoing, long number) {
         for (PendingDelivery delivery : outgoing.pending()) {
-            answered(delivery, number, ReasonCode.USE_ANOTHER_SERVER);
+            settle(delivery, number, ReasonCode.USE_ANOTHER_SERVER);
         }
     }
 
     /**
-     * Another node has answered a frame.
+     * Handles a peer's response to a frame.
      *
-     * @param elsewhere the parts that it did not take
+     * @param elsewhere the shards whose parts it refused
      */
-    void answered(long number, ReasonCode whole, List<Integer> elsewhere) {
-        OutgoingPublish outgoing = underWay.remove(number);
+    void responded(long number, ReasonCode whole, List<Integer> elsewhere) {
+        OutgoingPublish outgoing = inFlight.remove(number);
         if (outgoing == null) {
             return;
         }
         for (PendingDelivery delivery : outgoing.pending()) {
             boolean here = !elsewhere.contains(delivery.stream().shard());
-            answered(delivery, number, here ? whole : ReasonCode.USE_ANOTHER_SERVER);
+            settle(delivery, number, here ? whole : ReasonCode.USE_ANOTHER_SERVER);
         }
     }
 
-    /**
-     * The node is gone, was started anew, or had taken this one for gone: what is not answered it
-     * may have or not, and will not answer.
-     */
+    /** See {@link PublishDispatcher#gone}. */
     void gone(NodeId node) {
         Map<Long, OutgoingPublish> lost = new TreeMap<>(); // in the order of sending
-        underWay.forEach(
+        inFlight.forEach(
                 (number, outgoing) -> {
                     if (outgoing.target().equals(node)) {
                         lost.put(number, outgoing);
                     }
                 });
-        underWay.keySet().removeAll(lost.keySet());
-        lost.forEach((number, outgoing) -> returned(outgoing, number));
+        inFlight.keySet().removeAll(lost.keySet());
+        lost.forEach((number, outgoing) -> bounce(outgoing, number));
     }
 
-    private void answered(PendingDelivery delivery, long frame, ReasonCode outcome) {
+    private void settle(PendingDelivery delivery, long frame, ReasonCode outcome) {
         if (!delivery.isIn(frame)) {
-            return; // it was given to another since
+            return; // resent since
         }
         if (outcome == ReasonCode.USE_ANOTHER_SERVER) {
-            delivery.back();
+            delivery.refused();
             delivery.stream().refuse();
             retryLater();
         } else if (delivery.stream().remove(delivery)) {
@@ -236,30 +239,29 @@ final class DeliverySender {
     }
 
     private void leaderChanged(int shard, @Nullable NodeId leader) {
-        DeliveryStream stream = ways.toShard(shard);
+        DeliveryStream stream = streams.toShard(shard);
         boolean wasHere = peers.self().equals(stream.leader());
         if (leader != null && stream.isUnavailable()) {
             LOG.info("shard {} is available again, led by {}", shard, leader);
         }
         stream.leader(leader);
-        if (wasHere) { // what the shard's loop has still to refuse comes back first
+        if (wasHere) { // wait for the local shard's refusals, to keep the order
             stream.hold();
             shards.runAfterQueued(shard, () -> loop.execute(() -> released(stream)));
         } else {
-            giveAgain(stream);
+            resend(stream);
         }
     }
 
     private void released(DeliveryStream stream) {
         stream.release();
-        giveAgain(stream);
+        resend(stream);
     }
 
-    /** All that is not answered, from the first on, if there is somebody to take it. */
-    private void giveAgain(DeliveryStream stream) {
+    private void resend(DeliveryStream stream) {
         for (PendingDelivery delivery : stream.unanswered()) {
-            NodeId taker = stream.open();
-            if (taker == null) {
+            NodeId receiver = stream.receiver();
+            if (receiver == null) {
                 return;
             }
             if (!delivery.isCurrent()) {
@@ -268,41 +270,40 @@ final class DeliverySender {
                 continue;
             }
             sentAgain.increment();
-            List<OutgoingPublish> frames = new ArrayList<>(1);
-            place(delivery, taker, frames);
-            frames.forEach(this::send);
+            transmit(delivery, receiver);
+            flush();
         }
     }
 
-    /** Some found nobody to take them, though no other leader may be announced. */
+    /** A refusal is not always followed by a leader change. */
     private void retryLater() {
-        if (!retryComes) {
-            retryComes = true;
+        if (!retryScheduled) {
+            retryScheduled = true;
             loop.schedule(RETRY_MILLIS, this::retry);
         }
     }
 
     private void retry() {
-        retryComes = false;
-        for (DeliveryStream stream : ways.refused()) {
+        retryScheduled = false;
+        for (DeliveryStream stream : streams.refused()) {
             stream.tryAgain();
             NodeId node = stream.leader();
             if (stream.shard() == Part.TRANSIENTS && node != null && !peers.mayServe(node)) {
-                giveUp(stream);
+                abandon(stream);
             } else {
-                giveAgain(stream);
+                resend(stream);
             }
         }
     }
 
     /** The node is gone, and its transient sessions with it; shared ones may have other members. */
-    private void giveUp(DeliveryStream stream) {
+    private void abandon(DeliveryStream stream) {
         for (PendingDelivery delivery : stream.unanswered()) {
             delivery.stream().remove(delivery);
             Receipt share = delivery.share();
             if (delivery.purpose() instanceof Purpose.Member(String filter, long _)
                     && share != null
-                    && !delivery.mayHaveCome()) {
+                    && !delivery.mayHaveArrived()) {
                 PublishReceipt parts = new PublishReceipt(share);
                 publisher
                         .get()

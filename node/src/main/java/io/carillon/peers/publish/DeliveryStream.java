@@ -6,9 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages on their way to one shard, or to the transient subscribers of one node: all that is
- * not answered, in its order and numbered without gaps. While nobody takes it, it waits; then all
- * of it goes again from the first on. On the cluster loop.
+ * The unacknowledged deliveries to one shard, or to the transient subscribers of one node, numbered
+ * without gaps. On the cluster loop.
  */
 final class DeliveryStream {
     /** The state of the receiver. */
@@ -38,7 +37,7 @@ final class DeliveryStream {
 
     /**
      * @param shard its number, or {@link io.carillon.peers.PeerMessage.Part#TRANSIENTS}
-     * @param leader who takes pending deliveries now
+     * @param leader the initial receiver
      */
     DeliveryStream(int shard, @Nullable NodeId leader, DeliveryBudget budget) {
         this.budget = budget;
@@ -51,12 +50,12 @@ final class DeliveryStream {
         return shard;
     }
 
-    /** Whom pending deliveries are given to now, or null while they have to wait. */
-    @Nullable NodeId open() {
+    /** The node to send to, or null while the stream is paused. */
+    @Nullable NodeId receiver() {
         return holds > 0 || refused ? null : leader;
     }
 
-    /** Who leads the shard, or is the node, whether pending deliveries are given or not. */
+    /** The shard's leader or the target node, even while the stream is paused. */
     @Nullable NodeId leader() {
         return leader;
     }
@@ -100,7 +99,7 @@ final class DeliveryStream {
      */
     void dropFailingFast() {
         List<PendingDelivery> unsent = new ArrayList<>();
-        while (newest != null && !newest.wasGiven()) {
+        while (newest != null && !newest.wasSent()) {
             unsent.add(newest);
             remove(newest);
             lastNumber--;
@@ -122,7 +121,7 @@ final class DeliveryStream {
         budget.add(state, change);
     }
 
-    /** Gives nothing until as many calls of {@link #release}. */
+    /** Pauses until as many calls of {@link #release}. */
     void hold() {
         holds++;
     }
@@ -131,7 +130,7 @@ final class DeliveryStream {
         holds--;
     }
 
-    /** Gives nothing until the next try: a pending delivery was not taken. */
+    /** Pauses until the next try: a delivery was refused. */
     void refuse() {
         refused = true;
     }

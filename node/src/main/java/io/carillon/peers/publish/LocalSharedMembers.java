@@ -44,7 +44,7 @@ public final class LocalSharedMembers {
     }
 
     /** Gives it to one of them, if it is not for those of a former start: these may have it. */
-    void give(Publication publication, Purpose.Member purpose, Receipt share) {
+    void deliver(Publication publication, Purpose.Member purpose, Receipt share) {
         boolean isFormer = purpose.start() != Purpose.Member.ANY_START && purpose.start() != self;
         if (isFormer) {
             share.done(ReasonCode.SUCCESS);

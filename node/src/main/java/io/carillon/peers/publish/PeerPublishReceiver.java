@@ -142,7 +142,7 @@ public final class PeerPublishReceiver {
                 }
                 share.done(late ? ReasonCode.SESSION_TAKEN_OVER : ReasonCode.SUCCESS);
             }
-            case Purpose.Member member -> members.give(publication, member, share);
+            case Purpose.Member member -> members.deliver(publication, member, share);
             case Purpose.Retaining _ -> throw new IllegalArgumentException("only shards retain");
         }
     }

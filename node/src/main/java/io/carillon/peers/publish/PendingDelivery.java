@@ -21,13 +21,13 @@ final class PendingDelivery {
     private final Purpose purpose;
     private final @Nullable Receipt share;
 
-    /** Its place on its way; 0 if it may be lost. */
+    /** Its sequence number in the stream; 0 if it may be lost. */
     private long number;
 
     /** The frame that has it, or 0. */
     private long frame;
 
-    private boolean given;
+    private boolean sent;
     private boolean done;
 
     // Its neighbours in its stream, while it is not answered.
@@ -57,7 +57,7 @@ final class PendingDelivery {
         return publication;
     }
 
-    /** True if somebody waits for it. */
+    /** False at QoS 0, which is sent at most once. */
     boolean isAwaited() {
         return share != null;
     }
@@ -78,22 +78,22 @@ final class PendingDelivery {
         return number;
     }
 
-    void number(long place) {
-        number = place;
+    void number(long assigned) {
+        number = assigned;
     }
 
     /** What is sent. */
     Part part() {
-        return new Part(stream.shard(), purpose, number, stream.first(), given);
+        return new Part(stream.shard(), purpose, number, stream.first(), sent);
     }
 
-    void given(long inFrame) {
-        given = true;
+    void sentIn(long inFrame) {
+        sent = true;
         frame = inFrame;
     }
 
-    /** Nobody has it; somebody may have had it. */
-    void back() {
+    /** No longer in flight, though an earlier attempt may have arrived. */
+    void refused() {
         frame = 0;
     }
 
@@ -104,18 +104,18 @@ final class PendingDelivery {
     /**
      * True if a transient member may have got it, which nobody else may get then [MQTT-4.8.2-5].
      */
-    boolean mayHaveCome() {
+    boolean mayHaveArrived() {
         PublishSequence sequence = publication.sequence();
         return publication.qos() == QoS.EXACTLY_ONCE
-                && (given || sequence != null && sequence.repeat());
+                && (sent || sequence != null && sequence.repeat());
     }
 
     @Nullable Receipt share() {
         return share;
     }
 
-    boolean wasGiven() {
-        return given;
+    boolean wasSent() {
+        return sent;
     }
 
     boolean failsFast() {

@@ -16,6 +16,8 @@ import io.carillon.peers.ShardLeaders;
 import io.carillon.peers.Starts;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.record.SelectedMember;
+import io.carillon.record.SelectedMember.InShard;
+import io.carillon.record.SelectedMember.OnNode;
 import io.carillon.session.DropHistory;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.Shards;
@@ -29,7 +31,6 @@ import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,45 +40,39 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ways of a node of a cluster: the one place where it is decided, in order, what goes to a
- * shard of this node and what to another node. On the cluster loop, but for {@link #deliver} and
- * the counters.
- *
- * <p>What somebody waits for is kept until it is answered, and goes to the next leader of its shard
- * if the last one did not answer: it has a number then, by which a shard knows what it has. What
- * nobody waits for goes once or not at all.
+ * Splits a publication into one delivery per shard and remote node, which {@link DeliverySender}
+ * sends in order. On the cluster loop, except for {@link ShardDelivery} and the counters.
  */
 @AnyThread
 public final class PublishDispatcher implements ShardDelivery {
+    private static final Purpose MATCHING = new Purpose.Matching();
+    private static final Purpose RETAINING = new Purpose.Retaining();
+
     private final Loop loop;
     private final DeliveryLoops deliveryLoops;
     private final Shards shards;
     private final Starts starts;
-    private final LocalSharedMembers here;
+    private final LocalSharedMembers localMembers;
     private final Settings settings;
     private final DeliveryBudget budget;
     private final DeliverySender sender;
     private final PendingRetained retained = new PendingRetained();
     private final LongAdder dropped = new LongAdder();
 
-    /** What was dropped last, by shard. */
+    /** The latest drops, by shard. */
     private final Map<Integer, DropHistory> lost = new HashMap<>();
 
     /**
-     * Bounds, and a name.
+     * Limits on unacknowledged bytes, and this node's start ID.
      *
-     * @param congestedBytes from so many unanswered bytes on, publishers should pause
-     * @param bytesMax from so many on, further publications are refused
-     * @param source what this start of the node calls itself in the numbers of messages; below 0,
-     *     and like no other's
+     * @param congestedBytes backpressure begins here
+     * @param bytesMax publications are rejected above this
+     * @param source identifies this incarnation in sequence numbers; negative and unique
      */
     public record Settings(long congestedBytes, long bytesMax, long source) {}
 
     /**
-     * @param publisher the router; asked for when a message of a shared subscription needs another
-     *     member
-     * @param starts of the nodes that are members
-     * @param here get what was chosen for them when it is routed again
+     * @param publisher the router, for a shared subscription's message that needs another member
      */
     public PublishDispatcher(
             Loop loop,
@@ -87,13 +82,13 @@ public final class PublishDispatcher implements ShardDelivery {
             ShardLeaders leaders,
             Supplier<ShardRouter> publisher,
             Starts starts,
-            LocalSharedMembers here,
+            LocalSharedMembers localMembers,
             Settings settings) {
         this.loop = loop;
         this.deliveryLoops = deliveryLoops;
         this.shards = shards;
         this.starts = starts;
-        this.here = here;
+        this.localMembers = localMembers;
         this.settings = settings;
         this.budget = new DeliveryBudget(settings.congestedBytes(), settings.bytesMax());
         this.sender =
@@ -101,7 +96,7 @@ public final class PublishDispatcher implements ShardDelivery {
                         loop, shards, peers, leaders, publisher, settings.source(), budget);
     }
 
-    /** True while so much is unanswered that publishers should pause. Any thread. */
+    /** Whether publishers need backpressure. Any thread. */
     public boolean congested() {
         return budget.congested();
     }
@@ -125,7 +120,7 @@ public final class PublishDispatcher implements ShardDelivery {
         return isShardUnavailable(shards.number(clientId));
     }
 
-    /** Bytes of what is not answered yet. Any thread. */
+    /** Bytes of unacknowledged deliveries. Any thread. */
     public long unansweredBytes() {
         return budget.total();
     }
@@ -135,52 +130,40 @@ public final class PublishDispatcher implements ShardDelivery {
         return dropped.sum();
     }
 
-    /** What was sent again because its shard had another leader. Any thread. */
+    /** Deliveries that were resent. Any thread. */
     public long sentAgain() {
         return sender.sentAgain();
     }
 
-    /**
-     * Retained messages that were matched by now and are not stored yet: who subscribes where this
-     * node did not know of it finds them only then.
-     */
-    public InFlightWork retainedUnderWay() {
+    /** Retained messages that are routed but not stored yet; a new subscription waits for them. */
+    public InFlightWork retainedInFlight() {
         return retained;
+    }
+
+    @Override
+    public SelectedMember locate(String sharedFilter, Subscriber member) {
+        int deliveryLoop = member.deliveryLoop();
+        return switch (deliveryLoops.kind(deliveryLoop)) {
+            case EVENT_LOOP -> new OnNode(sharedFilter, settings.source());
+            case SHARD, REMOTE_SHARD ->
+                    new InShard(sharedFilter, deliveryLoops.shardOf(deliveryLoop));
+            case PEER -> new OnNode(sharedFilter, starts.of(((PeerNode) member).node()));
+        };
     }
 
     @Override
     public void retain(Publication publication, @Nullable PublishReceipt receipt) {
         Receipt whole = receipt == null ? null : retained.count(receipt.share());
-        loop.execute(() -> retain(publication, whole));
+        loop.execute(() -> dispatchRetained(publication, whole));
     }
 
-    private void retain(Publication publication, @Nullable Receipt whole) {
-        if (isTooMuch(whole)) {
+    private void dispatchRetained(Publication publication, @Nullable Receipt whole) {
+        if (whole != null && isOverBudget()) {
+            whole.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
             return;
         }
-        DeliveryStream stream = retainingStream(publication);
-        List<OutgoingPublish> frames = new ArrayList<>(1);
-        give(new PendingDelivery(publication, stream, new Purpose.Retaining(), whole), frames);
-        frames.forEach(sender::send);
-    }
-
-    /** True if something for which somebody waits is refused. */
-    private boolean isTooMuch(@Nullable Receipt whole) {
-        if (whole == null || unansweredBytes() <= settings.bytesMax()) {
-            return false;
-        }
-        whole.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
-        return true;
-    }
-
-    @Override
-    public long place(Subscriber member) {
-        int deliveryLoop = member.deliveryLoop();
-        return switch (deliveryLoops.kind(deliveryLoop)) {
-            case EVENT_LOOP -> settings.source();
-            case SHARD, FAR_SHARD -> deliveryLoops.shardOf(deliveryLoop);
-            case PEER -> starts.of(((PeerNode) member).node());
-        };
+        submit(publication, retainingStream(publication), RETAINING, whole);
+        sender.flush();
     }
 
     @Override
@@ -190,42 +173,50 @@ public final class PublishDispatcher implements ShardDelivery {
             List<Target> members,
             List<SharedSelection.One> chosen,
             @Nullable PublishReceipt receipt) {
-        Receipt whole = receipt == null ? null : receipt.share();
-        loop.execute(() -> deliver(publication, match, members, chosen, whole));
+        Receipt whole = shareOf(receipt);
+        loop.execute(() -> dispatch(publication, match, members, chosen, whole));
     }
 
-    private void deliver(
+    private void dispatch(
             Publication publication,
             LoopTargets[] match,
             List<Target> members,
             List<SharedSelection.One> chosen,
             @Nullable Receipt whole) {
-        if (isTooMuch(whole)) { // all of it or nothing
-            return;
-        }
-        if (whole != null && isRejectedWhole(publication, match, whole)) {
+        if (whole != null && (isOverBudget() || isRejectedWhole(publication, match, whole))) {
             whole.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
             return;
         }
         PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
-        List<OutgoingPublish> frames = new ArrayList<>(1);
         for (LoopTargets each : match) {
-            DeliveryStream stream = stream(each, match);
+            DeliveryStream stream = matchStream(each, match);
             if (stream != null) {
-                give(publication, stream, new Purpose.Matching(), parts, frames);
+                submit(publication, stream, MATCHING, shareOf(parts));
             }
         }
         for (Target member : members) {
             Purpose purpose = new Purpose.Member(filterOf(member));
-            give(publication, stream(member.subscriber()), purpose, parts, frames);
+            submit(publication, memberStream(member.subscriber()), purpose, shareOf(parts));
         }
         for (SharedSelection.One one : chosen) {
-            give(publication, one, parts, frames);
+            switch (one.selected()) {
+                case InShard(String filter, int shard) ->
+                        submit(
+                                publication,
+                                toShard(shard),
+                                new Purpose.Member(filter),
+                                shareOf(parts));
+                case OnNode selected -> dispatchToNode(publication, selected, one.target(), parts);
+            }
         }
-        frames.forEach(sender::send);
+        sender.flush();
         if (parts != null) {
             parts.seal();
         }
+    }
+
+    private boolean isOverBudget() {
+        return budget.total() > settings.bytesMax();
     }
 
     /**
@@ -237,7 +228,7 @@ public final class PublishDispatcher implements ShardDelivery {
             return false;
         }
         for (LoopTargets each : match) {
-            DeliveryStream stream = stream(each, match);
+            DeliveryStream stream = matchStream(each, match);
             if (stream != null && stream.rejects(whole.failsFast())) {
                 return true;
             }
@@ -249,53 +240,40 @@ public final class PublishDispatcher implements ShardDelivery {
         return toShard(shards.number(publication.message().topic().name()));
     }
 
-    /** To where it was chosen to go. Transient sessions are gone with the start of their node. */
-    private void give(
+    /** If that incarnation is gone, a retry is dropped: its member may have the message. */
+    private void dispatchToNode(
             Publication publication,
-            SharedSelection.One one,
-            @Nullable PublishReceipt parts,
-            List<OutgoingPublish> frames) {
-        SelectedMember selected = one.selected();
-        Target target = one.target();
-        long place = selected.place();
-        if (place >= 0) {
-            Purpose purpose = new Purpose.Member(selected.sharedFilter());
-            give(publication, toShard((int) place), purpose, parts, frames);
-            return;
-        }
-        Purpose.Member purpose = new Purpose.Member(selected.sharedFilter(), place);
-        NodeId node = starts.node(place);
-        if (place == settings.source()) {
-            here.give(publication, purpose, parts == null ? _ -> {} : parts.share());
+            OnNode selected,
+            @Nullable Target firstAttempt,
+            @Nullable PublishReceipt parts) {
+        Purpose.Member purpose = new Purpose.Member(selected.sharedFilter(), selected.start());
+        NodeId node = starts.node(selected.start());
+        if (selected.start() == settings.source()) {
+            localMembers.deliver(publication, purpose, parts == null ? _ -> {} : parts.share());
         } else if (node != null) {
-            give(publication, sender.ways().toNode(node), purpose, parts, frames);
-        } else if (target != null) { // it was not given to anybody yet
-            Purpose any = new Purpose.Member(selected.sharedFilter());
-            give(publication, stream(target.subscriber()), any, parts, frames);
+            submit(publication, sender.streams().toNode(node), purpose, shareOf(parts));
+        } else if (firstAttempt != null) {
+            Purpose anyStart = new Purpose.Member(selected.sharedFilter());
+            submit(publication, memberStream(firstAttempt.subscriber()), anyStart, shareOf(parts));
         }
     }
 
-    private void give(
+    private void submit(
             Publication publication,
             DeliveryStream stream,
             Purpose purpose,
-            @Nullable PublishReceipt parts,
-            List<OutgoingPublish> frames) {
-        Receipt share = parts == null ? null : parts.share();
-        give(new PendingDelivery(publication, stream, purpose, share), frames);
+            @Nullable Receipt share) {
+        if (!sender.submit(new PendingDelivery(publication, stream, purpose, share))) {
+            dropped.increment();
+            String topic = publication.message().topic().name();
+            long now = System.currentTimeMillis();
+            lost.computeIfAbsent(stream.shard(), _ -> new DropHistory())
+                    .add(topic, publication.qos(), DropRecord.Reason.NO_LEADER, now);
+        }
     }
 
-    private void give(PendingDelivery delivery, List<OutgoingPublish> frames) {
-        if (!sender.give(delivery, frames)) {
-            dropped.increment();
-            Publication publication = delivery.publication();
-            lost.computeIfAbsent(delivery.stream().shard(), _ -> new DropHistory())
-                    .add(
-                            publication.message().topic().name(),
-                            publication.qos(),
-                            DropRecord.Reason.NO_LEADER,
-                            System.currentTimeMillis());
-        }
+    private static @Nullable Receipt shareOf(@Nullable PublishReceipt receipt) {
+        return receipt == null ? null : receipt.share();
     }
 
     @Override
@@ -303,53 +281,49 @@ public final class PublishDispatcher implements ShardDelivery {
         return CompletableFuture.supplyAsync(() -> DropHistory.newestFirst(lost.get(shard)), loop);
     }
 
-    /** The way to the subscribers of a delivery loop, or null if they have it already. */
-    private @Nullable DeliveryStream stream(LoopTargets targets, LoopTargets[] match) {
+    /** Null if these subscribers get the message by another path. */
+    private @Nullable DeliveryStream matchStream(LoopTargets targets, LoopTargets[] match) {
         int deliveryLoop = targets.deliveryLoop();
         return switch (deliveryLoops.kind(deliveryLoop)) {
             case EVENT_LOOP -> null;
             case SHARD -> toShard(deliveryLoops.shardOf(deliveryLoop));
-            case FAR_SHARD -> {
+            case REMOTE_SHARD -> {
                 int shard = deliveryLoops.shardOf(deliveryLoop);
-                // Both while leaders change.
+                // During a leader change a shard is matched as both local and remote.
                 yield hasLoop(match, deliveryLoops.shardLoop(shard)) ? null : toShard(shard);
             }
-            case PEER -> sender.ways().toNode(nodeOf(targets.targets()));
+            case PEER -> sender.streams().toNode(nodeOf(targets.targets()));
         };
     }
 
-    /** The way to a member of a shared subscription. */
-    private DeliveryStream stream(Subscriber member) {
+    private DeliveryStream memberStream(Subscriber member) {
         int deliveryLoop = member.deliveryLoop();
         return switch (deliveryLoops.kind(deliveryLoop)) {
             case EVENT_LOOP -> throw new IllegalArgumentException(member + " is here");
-            case SHARD, FAR_SHARD -> toShard(deliveryLoops.shardOf(deliveryLoop));
-            case PEER -> sender.ways().toNode(((PeerNode) member).node());
+            case SHARD, REMOTE_SHARD -> toShard(deliveryLoops.shardOf(deliveryLoop));
+            case PEER -> sender.streams().toNode(((PeerNode) member).node());
         };
     }
 
     private DeliveryStream toShard(int shard) {
-        return sender.ways().toShard(shard);
+        return sender.streams().toShard(shard);
     }
 
-    /** The answer of another node. */
+    /** A peer's response to one frame. */
     public void received(Stored stored) {
         loop.assertInside();
-        sender.answered(stored.receipt(), stored.outcome(), stored.elsewhere());
+        sender.responded(stored.receipt(), stored.outcome(), stored.elsewhere());
     }
 
-    /** The answer of another node to several frames. */
+    /** A peer's acknowledgement of several frames. */
     public void received(AllStored stored) {
         loop.assertInside();
         for (long receipt : stored.receipts()) {
-            sender.answered(receipt, ReasonCode.SUCCESS, List.of());
+            sender.responded(receipt, ReasonCode.SUCCESS, List.of());
         }
     }
 
-    /**
-     * The node is gone, was started anew, or had taken this one for gone: what it was sent, it may
-     * have or not.
-     */
+    /** The node left, restarted or dropped this one: it will not respond to frames in flight. */
     public void gone(NodeId node) {
         loop.assertInside();
         sender.gone(node);

@@ -17,6 +17,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.node.cluster.lease.PublishGate;
+import io.carillon.record.SelectedMember;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -51,8 +52,8 @@ class PublishGateTest {
     /** All subscribers are at an event loop. */
     private static final class Nowhere implements ShardDelivery {
         @Override
-        public long place(Subscriber member) {
-            return -1;
+        public SelectedMember locate(String sharedFilter, Subscriber member) {
+            return new SelectedMember.OnNode(sharedFilter, -1);
         }
 
         @Override

@@ -270,12 +270,12 @@ final class PublishDispatcherTest {
     void whoWaitsForRetainedMessagesWaitsForThoseOfNow() {
         lead(B);
         List<String> done = new ArrayList<>();
-        dispatcher.retainedUnderWay().whenDone(() -> done.add("at once"));
+        dispatcher.retainedInFlight().whenDone(() -> done.add("at once"));
         publish(QoS.AT_LEAST_ONCE, "1");
         publish(QoS.AT_LEAST_ONCE, "2");
-        dispatcher.retainedUnderWay().whenDone(() -> done.add("1 and 2"));
+        dispatcher.retainedInFlight().whenDone(() -> done.add("1 and 2"));
         publish(QoS.AT_LEAST_ONCE, "3");
-        dispatcher.retainedUnderWay().whenDone(() -> done.add("all"));
+        dispatcher.retainedInFlight().whenDone(() -> done.add("all"));
         List<Publishing> sent = peers.take();
         answer(sent.get(2), ReasonCode.SUCCESS);
         answer(sent.get(0), ReasonCode.SUCCESS);
@@ -291,7 +291,7 @@ final class PublishDispatcherTest {
         dispatcher.retain(publication(QoS.AT_LEAST_ONCE, "1", true), receipt);
         receipt.seal();
         List<String> done = new ArrayList<>();
-        dispatcher.retainedUnderWay().whenDone(() -> done.add("done"));
+        dispatcher.retainedInFlight().whenDone(() -> done.add("done"));
         lead(B);
         assertEquals(List.of(), done);
         peers.take().forEach(each -> answer(each, ReasonCode.SUCCESS));
@@ -374,7 +374,7 @@ final class PublishDispatcherTest {
         assertEquals(List.of(REJECTED), outcomes);
         assertFalse(dispatcher.congested());
         AtomicBoolean subscribed = new AtomicBoolean();
-        dispatcher.retainedUnderWay().whenDone(() -> subscribed.set(true));
+        dispatcher.retainedInFlight().whenDone(() -> subscribed.set(true));
         assertTrue(subscribed.get());
     }
 
@@ -445,8 +445,8 @@ final class PublishDispatcherTest {
     void whatWasChosenGoesToItsPlace() {
         lead(C);
         starts.joined(B, -20);
-        chosen("1", new SelectedMember(GROUP, 0));
-        chosen("2", new SelectedMember(GROUP, -20));
+        chosen("1", new SelectedMember.InShard(GROUP, 0));
+        chosen("2", new SelectedMember.OnNode(GROUP, -20));
         List<Part> parts = peers.take().stream().map(PublishDispatcherTest::part).toList();
         assertEquals(
                 List.of(new Purpose.Member(GROUP), new Purpose.Member(GROUP, -20)),
@@ -459,7 +459,7 @@ final class PublishDispatcherTest {
     @Test
     void whatWasChosenForAStartThatIsGoneGoesToNobody() {
         starts.joined(B, -21);
-        chosen("1", new SelectedMember(GROUP, -20));
+        chosen("1", new SelectedMember.OnNode(GROUP, -20));
         assertEquals(List.of(), peers.take());
         assertEquals(List.of(ReasonCode.SUCCESS), outcomes);
     }
@@ -468,7 +468,7 @@ final class PublishDispatcherTest {
     @Test
     void anExactlyOnceMessageIsNotSentOnWhenTheNodeThatHadItIsGone() {
         starts.joined(B, -20);
-        chosen("1", new SelectedMember(GROUP, -20));
+        chosen("1", new SelectedMember.OnNode(GROUP, -20));
         assertEquals(1, peers.take().size());
         peers.there.remove(B);
         loop.execute(() -> dispatcher.gone(B));
