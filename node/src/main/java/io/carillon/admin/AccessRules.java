@@ -1,9 +1,11 @@
 package io.carillon.admin;
 
 import com.google.rpc.Code;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.AclRuling;
 import io.carillon.api.v1.CheckAclRequest;
+import io.carillon.api.v1.ReloadAclRequest;
 import io.carillon.api.v1.ReloadedAcl;
 import io.carillon.auth.Access;
 import io.carillon.auth.AccessDecision;
@@ -28,6 +30,11 @@ import java.util.stream.Collectors;
  * @param files the ACL files; empty if every client may do everything
  */
 public record AccessRules(String node, Access access, List<AclFile> files, Set<String> listeners) {
+
+    public void register(Handlers handlers) {
+        handlers.on(ReloadAclRequest.class, _ -> reload());
+        handlers.on(CheckAclRequest.class, this::check);
+    }
 
     /** Reloads the files; blocks on them. */
     ReloadedAcl reload() throws Refused {

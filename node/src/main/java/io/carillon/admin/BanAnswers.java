@@ -3,6 +3,7 @@ package io.carillon.admin;
 import com.google.protobuf.Timestamp;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
 import io.carillon.api.between.TakeBan;
 import io.carillon.api.v1.ListBansRequest;
@@ -16,6 +17,11 @@ import java.util.List;
 public record BanAnswers(Bans bans, InstantSource clock) {
     private static final int PAGE_USUAL = 100;
     private static final int PAGE_MAX = 1_000;
+
+    public void register(Handlers handlers) {
+        handlers.on(ListBansRequest.class, this::list);
+        handlers.onCommand(TakeBan.class, this::take);
+    }
 
     ListBansResponse list(ListBansRequest request) {
         int size =

@@ -1,7 +1,9 @@
 package io.carillon.admin;
 
 import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.v1.Bridge;
+import io.carillon.api.v1.ListBridgesRequest;
 import io.carillon.api.v1.ListBridgesResponse;
 import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
@@ -9,6 +11,10 @@ import java.util.Map;
 
 /** Bridges to other brokers, as this node sees them. */
 public record BridgeAnswers(String node, Map<String, BridgeState> bridges) {
+
+    public void register(Handlers handlers) {
+        handlers.on(ListBridgesRequest.class, _ -> list());
+    }
 
     ListBridgesResponse list() {
         ListBridgesResponse.Builder all = ListBridgesResponse.newBuilder();

@@ -3,9 +3,11 @@ package io.carillon.admin;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
 import io.carillon.api.between.DeadLetterPage;
 import io.carillon.api.between.DeadLetterRange;
+import io.carillon.api.between.NodeQuestion.QuestionCase;
 import io.carillon.api.between.ReadDeadLetters;
 import io.carillon.api.v1.DeadLetter;
 import io.carillon.api.v1.SkipSinkMessagesRequest;
@@ -30,6 +32,13 @@ import java.util.concurrent.TimeoutException;
 record DeadLetterAnswers(SinkQueues queues, Map<String, SinkStatus> statuses) {
     /** Less than other nodes wait for this one. */
     private static final long SKIP_MILLIS = 3_500;
+
+    public void register(Handlers handlers) {
+        handlers.on(ReadDeadLetters.class, this::read);
+        handlers.on(QuestionCase.REPLAY_DEAD_LETTERS, r -> replay(r.getReplayDeadLetters()));
+        handlers.on(QuestionCase.PURGE_DEAD_LETTERS, r -> purge(r.getPurgeDeadLetters()));
+        handlers.on(SkipSinkMessagesRequest.class, this::skip);
+    }
 
     DeadLetterPage read(ReadDeadLetters request) throws Refused {
         DeadLetterRange range = request.getRange();

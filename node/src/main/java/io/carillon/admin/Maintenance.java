@@ -1,15 +1,20 @@
 package io.carillon.admin;
 
 import com.google.rpc.Code;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
 import io.carillon.api.between.MakeBackup;
 import io.carillon.api.v1.BackupProgress;
 import io.carillon.api.v1.Configuration;
-import io.carillon.api.v1.ListBackupsResponse;
+import io.carillon.api.v1.GetConfigurationRequest;
+import io.carillon.api.v1.ListBackupsRequest;
+import io.carillon.api.v1.ListLogLevelsRequest;
 import io.carillon.api.v1.ListLogLevelsResponse;
 import io.carillon.api.v1.LogLevel;
+import io.carillon.api.v1.ReloadCertificatesRequest;
 import io.carillon.api.v1.ReloadCertificatesResponse;
 import io.carillon.api.v1.ReloadedListener;
+import io.carillon.api.v1.SetLogLevelRequest;
 import io.carillon.logging.LogLevels;
 import java.util.List;
 import java.util.function.Supplier;
@@ -25,6 +30,15 @@ public record Maintenance(
         String configuration,
         Supplier<List<ReloadedListener>> certificates,
         Backups backups) {
+
+    public void register(Handlers handlers) {
+        handlers.on(GetConfigurationRequest.class, _ -> describe());
+        handlers.on(ListLogLevelsRequest.class, _ -> logLevels());
+        handlers.onCommand(SetLogLevelRequest.class, r -> setLogLevel(r.getLevel()));
+        handlers.on(ReloadCertificatesRequest.class, _ -> reloadCertificates());
+        handlers.on(MakeBackup.class, this::backup);
+        handlers.on(ListBackupsRequest.class, _ -> backups.list());
+    }
 
     Configuration describe() {
         return Configuration.newBuilder().setNode(node).setYaml(configuration).build();
@@ -54,10 +68,6 @@ public record Maintenance(
             backups.begin(folder);
         }
         return backups.progress(folder);
-    }
-
-    ListBackupsResponse listBackups() throws Refused {
-        return backups.list();
     }
 
     ReloadCertificatesResponse reloadCertificates() {

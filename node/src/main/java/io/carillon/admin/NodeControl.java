@@ -3,7 +3,9 @@ package io.carillon.admin;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.Code;
 import io.carillon.admin.message.Feeds;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.BrokerControl;
+import io.carillon.api.Envelopes;
 import io.carillon.api.MessageFeed;
 import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
@@ -19,17 +21,17 @@ import java.util.stream.Stream;
 /** Finds the node that is asked: this one, or another over the links. */
 public final class NodeControl implements BrokerControl {
     private final String self;
-    private final Answers answers;
+    private final Handlers handlers;
     private final OtherNodes others;
     private final Feeds feeds;
 
     /** Answers other nodes, too, from now on. */
-    public NodeControl(String self, Answers answers, OtherNodes others, Feeds feeds) {
+    public NodeControl(String self, Handlers handlers, OtherNodes others, Feeds feeds) {
         this.self = self;
-        this.answers = answers;
+        this.handlers = handlers;
         this.others = others;
         this.feeds = feeds;
-        others.answer(answers::answer);
+        others.answer(this::serve);
     }
 
     @Override
@@ -44,10 +46,10 @@ public final class NodeControl implements BrokerControl {
 
     @Override
     public NodeAnswer ask(String node, NodeQuestion question, long timeoutMillis) throws Refused {
-        NodeAnswer answer =
-                node.equals(self)
-                        ? answers.answer(question)
-                        : elsewhere(node, question, timeoutMillis);
+        if (node.equals(self)) {
+            return handlers.handle(question);
+        }
+        NodeAnswer answer = elsewhere(node, question, timeoutMillis);
         if (answer.hasRefusal()) {
             Refusal refusal = answer.getRefusal();
             Code code = Code.forNumber(refusal.getCode());
@@ -59,6 +61,18 @@ public final class NodeControl implements BrokerControl {
     @Override
     public MessageFeed subscribe(String filter) throws Refused {
         return feeds.open(filter);
+    }
+
+    private byte[] serve(byte[] request) {
+        Refusal.Builder refusal = Refusal.newBuilder();
+        try {
+            return handlers.handle(NodeQuestion.parseFrom(request)).toByteArray();
+        } catch (Refused e) {
+            refusal.setCode(e.code().getNumber()).setMessage(e.getMessage());
+        } catch (InvalidProtocolBufferException e) {
+            refusal.setCode(Code.INVALID_ARGUMENT_VALUE).setMessage(message(e));
+        }
+        return Envelopes.response(refusal.build()).toByteArray();
     }
 
     private NodeAnswer elsewhere(String node, NodeQuestion question, long timeoutMillis)

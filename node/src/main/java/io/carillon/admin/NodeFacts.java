@@ -2,10 +2,18 @@ package io.carillon.admin;
 
 import com.google.protobuf.Duration;
 import com.google.protobuf.Timestamp;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
+import io.carillon.api.between.DescribeNode;
+import io.carillon.api.between.DescribeShards;
 import io.carillon.api.between.NodeDescription;
+import io.carillon.api.v1.DrainNodeRequest;
 import io.carillon.api.v1.Listener;
+import io.carillon.api.v1.MoveLeaderRequest;
 import io.carillon.api.v1.Node;
+import io.carillon.api.v1.RemoveNodeRequest;
+import io.carillon.api.v1.ResumeNodeRequest;
+import io.carillon.api.v1.RetireNodeRequest;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Readiness;
@@ -27,6 +35,16 @@ public record NodeFacts(
         Readiness readiness,
         BrokerMetrics metrics,
         Supplier<List<Listener>> listeners) {
+
+    public void register(Handlers handlers, ClusterAdmin cluster) {
+        handlers.on(DescribeNode.class, _ -> describe(cluster));
+        handlers.on(DescribeShards.class, _ -> cluster.shards());
+        handlers.onCommand(DrainNodeRequest.class, r -> cluster.drain(r.getClientsPerSecond()));
+        handlers.onCommand(ResumeNodeRequest.class, _ -> cluster.resume());
+        handlers.onCommand(MoveLeaderRequest.class, cluster::moveLeader);
+        handlers.onCommand(RetireNodeRequest.class, r -> cluster.retire(r.getUndo()));
+        handlers.onCommand(RemoveNodeRequest.class, r -> cluster.remove(r.getNode()));
+    }
 
     /** Describes the node, as part of its cluster. May block. */
     NodeDescription describe(ClusterAdmin steering) throws Refused {

@@ -3,9 +3,15 @@ package io.carillon.admin;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
+import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.v1.GetSinkSchemaRequest;
 import io.carillon.api.v1.GetSinkSchemaResponse;
+import io.carillon.api.v1.ListSinksRequest;
 import io.carillon.api.v1.ListSinksResponse;
+import io.carillon.api.v1.PauseSinkRequest;
+import io.carillon.api.v1.ResumeSinkRequest;
 import io.carillon.api.v1.Sink;
 import io.carillon.api.v1.TestSinkRequest;
 import io.carillon.api.v1.TestSinkResponse;
@@ -37,8 +43,13 @@ public record SinkAnswers(
         SinkQueues queues,
         InstantSource clock) {
 
-    DeadLetterAnswers deadLetters() {
-        return new DeadLetterAnswers(queues, statuses);
+    public void register(Handlers handlers) {
+        handlers.on(ListSinksRequest.class, _ -> list());
+        handlers.on(PauseSinkRequest.class, r -> pause(r.getName(), true));
+        handlers.on(ResumeSinkRequest.class, r -> pause(r.getName(), false));
+        handlers.on(TestSinkRequest.class, this::test);
+        handlers.on(GetSinkSchemaRequest.class, r -> schema(r.getName()));
+        new DeadLetterAnswers(queues, statuses).register(handlers);
     }
 
     ListSinksResponse list() throws Refused {
@@ -105,8 +116,9 @@ public record SinkAnswers(
     }
 
     /** How many of the sink's queues are here. */
-    int pause(String name, boolean paused) throws Refused {
-        return Await.answer(queues.pause(name, paused));
+    NodeAnswer pause(String name, boolean paused) throws Refused {
+        int changed = Await.answer(queues.pause(name, paused));
+        return NodeAnswer.newBuilder().setSinkQueues(changed).build();
     }
 
     TestSinkResponse test(TestSinkRequest request) throws Refused {

@@ -2,29 +2,34 @@ package io.carillon.node;
 
 import com.google.protobuf.Timestamp;
 import io.carillon.admin.AccessRules;
-import io.carillon.admin.Answers;
 import io.carillon.admin.Backups;
 import io.carillon.admin.BanAnswers;
 import io.carillon.admin.BridgeAnswers;
-import io.carillon.admin.Diagnosis;
 import io.carillon.admin.Maintenance;
 import io.carillon.admin.NodeControl;
 import io.carillon.admin.NodeFacts;
 import io.carillon.admin.SinkAnswers;
-import io.carillon.admin.client.ClientAnswers;
+import io.carillon.admin.client.ClientHandlers;
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
 import io.carillon.admin.importer.ImportAnswers;
 import io.carillon.admin.message.Feeds;
-import io.carillon.admin.message.MessageAnswers;
+import io.carillon.admin.message.MessageHandlers;
+import io.carillon.admin.message.Publishing;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.trace.Traces;
 import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
 import io.carillon.admin.trace.Watchers;
 import io.carillon.admin.user.UserAnswers;
+import io.carillon.api.between.MeasureTraffic;
+import io.carillon.api.between.ReadTrace;
 import io.carillon.api.http.HttpListener;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.api.server.AdminServer;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.v1.GetClientLimitsRequest;
+import io.carillon.api.v1.GetHistoryRequest;
 import io.carillon.api.v1.Listener;
 import io.carillon.api.v1.ReloadedListener;
 import io.carillon.bridge.BridgeState;
@@ -47,11 +52,13 @@ import io.carillon.node.certificate.NodeCertificates;
 import io.carillon.node.deployment.StartException;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
+import io.carillon.shard.Shards;
 import io.carillon.shard.SinkQueues;
 import io.carillon.sink.SinkStatus;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Subscriber;
 import io.carillon.watch.Reloadable;
+import io.grpc.BindableService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -106,7 +113,7 @@ record AdminApi(
                         core.deployment().routes(),
                         core.deliveryLoops().deliveryLoops().size());
         NodeControl control =
-                new NodeControl(name(), answers(history), core.deployment().others(), feeds);
+                new NodeControl(name(), handlers(history), core.deployment().others(), feeds);
         AdminServer server = serveGrpc(control);
         parts.add("admin API", new Running(server));
         config.admin().tls().ifPresent(tls -> watch(tls, server));
@@ -142,6 +149,7 @@ record AdminApi(
             return AdminServer.start(
                     AdminSetup.grpc(config(), core.access().passwords()),
                     control,
+                    services(new NodeFanOut(control)),
                     counts,
                     new PortGuard("admin.bind", refusals));
         } catch (PemException e) {
@@ -179,76 +187,87 @@ record AdminApi(
         return config().get(NodeKeys.NAME);
     }
 
-    private Answers answers(TrafficHistory history) {
-        Path dataDir = config().dataDir();
-        return new Answers(
-                new NodeFacts(
-                        name(), Version.TEXT, dataDir, core.readiness(), metrics, this::listening),
-                core.deployment().steering(core.shards()),
-                new Maintenance(
+    /** The gRPC services that are implemented in this module. */
+    private List<BindableService> services(@SuppressWarnings("unused") NodeFanOut nodes) {
+        List<BindableService> services = new ArrayList<>();
+        return services;
+    }
+
+    private Handlers handlers(TrafficHistory history) {
+        Handlers handlers = new Handlers();
+        CarillonConfig config = config();
+        Shards shards = core.shards();
+        int packetBytesMax = config.get(MqttKeys.MAX_PACKET_SIZE);
+        new NodeFacts(
                         name(),
-                        effective.toYaml(),
-                        this::reload,
-                        new Backups(
-                                core.disk().orElseThrow(),
-                                config().backupDir(),
-                                name(),
-                                Version.TEXT,
-                                config().get(ClusterKeys.ENABLED))),
-                new ClientAnswers(
+                        Version.TEXT,
+                        config.dataDir(),
+                        core.readiness(),
+                        metrics,
+                        this::listening)
+                .register(handlers, core.deployment().steering(shards));
+        Backups backups =
+                new Backups(
+                        core.disk().orElseThrow(),
+                        config.backupDir(),
                         name(),
-                        connections.admin(),
-                        core.shards().admin(),
-                        core.trie().directory(),
-                        AdminSetup.clientLimits(config())),
-                new MessageAnswers(
-                        name(),
+                        Version.TEXT,
+                        config.get(ClusterKeys.ENABLED));
+        new Maintenance(name(), effective.toYaml(), this::reload, backups).register(handlers);
+
+        new ClientHandlers(name(), connections.admin(), shards, core.trie().directory())
+                .register(handlers);
+        handlers.on(GetClientLimitsRequest.class, _ -> AdminSetup.clientLimits(config));
+        Publishing publishing =
+                new Publishing(
                         core.trie(),
-                        core.shards(),
                         core.messages(),
                         core.poisonTopics(),
-                        config().get(MqttKeys.MAX_PACKET_SIZE),
-                        core.time()),
-                diagnosis(history),
-                new UserAnswers(core.access().passwords().map(PasswordLogins::file)),
-                new AccessRules(
+                        shards,
+                        packetBytesMax,
+                        core.time());
+        new MessageHandlers(name(), core.trie(), shards, publishing).register(handlers);
+
+        new UserAnswers(core.access().passwords().map(PasswordLogins::file)).register(handlers);
+        new AccessRules(
                         name(),
                         core.access().access(),
                         core.access().rules(),
-                        config().listeners().keySet()),
-                new BanAnswers(core.bans(), core.time()),
-                new BridgeAnswers(name(), bridges),
-                new SinkAnswers(
-                        name(),
-                        config().sinks(),
-                        sinks,
-                        new SinkQueues(core.shards()),
-                        core.time()),
-                new ImportAnswers(
-                        core.shards().imports(),
-                        config().get(MqttKeys.MAX_PACKET_SIZE),
-                        config().get(MqttKeys.SESSION_EXPIRY_MAX),
-                        core.time()));
+                        config.listeners().keySet())
+                .register(handlers);
+
+        new BridgeAnswers(name(), bridges).register(handlers);
+        new SinkAnswers(name(), config.sinks(), sinks, new SinkQueues(shards), core.time())
+                .register(handlers);
+
+        new BanAnswers(core.bans(), core.time()).register(handlers);
+        var expiryMax = config.get(MqttKeys.SESSION_EXPIRY_MAX);
+        new ImportAnswers(shards.imports(), packetBytesMax, expiryMax, core.time())
+                .register(handlers);
+
+        registerDiagnosis(handlers, history);
+        return handlers;
     }
 
-    private Diagnosis diagnosis(TrafficHistory history) {
+    private void registerDiagnosis(Handlers handlers, TrafficHistory history) {
         Watchers watchers = new Watchers(core.deliveryLoops(), core.shards());
         DeliveryLoops all =
                 new DeliveryLoops(
                         core.deliveryLoops().deliveryLoops().size(),
                         config().get(ClusterKeys.SHARDS));
-        return new Diagnosis(
-                new Explainer(
+        new Explainer(
                         name(),
                         core.trie(),
                         new Routes(all, this::nodeOf),
                         connections.admin(),
-                        core.shards().admin(),
-                        core.shardDelivery()),
-                new Traces(name(), watchers, core.ioLoops().group()),
-                new TrafficMeter(
-                        name(), metrics, core.deliveryLoops(), watchers, core.ioLoops().group()),
-                history);
+                        core.shards(),
+                        core.shardDelivery())
+                .register(handlers);
+        var timer = core.ioLoops().group();
+        var meter = new TrafficMeter(name(), metrics, core.deliveryLoops(), watchers, timer);
+        handlers.on(ReadTrace.class, new Traces(name(), watchers, timer)::read);
+        handlers.on(MeasureTraffic.class, meter::measure);
+        handlers.on(GetHistoryRequest.class, _ -> history.history());
     }
 
     private String nodeOf(Subscriber subscriber) {

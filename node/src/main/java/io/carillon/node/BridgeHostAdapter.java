@@ -10,7 +10,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.connection.ListenerInfo;
-import io.carillon.shard.SessionAdmin;
+import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.ChannelHandler;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /** The broker, as its bridges use it. */
 @AnyThread
 record BridgeHostAdapter(
-        ConnectionFactory connections, SessionAdmin sessions, TopicTrie trie, MessageRouter router)
+        ConnectionFactory connections, Shards shards, TopicTrie trie, MessageRouter router)
         implements BridgeHost {
     /** No listener of the configuration can have that name. */
     private static final ListenerInfo WITHIN =
@@ -38,7 +38,7 @@ record BridgeHostAdapter(
                         Limits.bridges(config),
                         Limits.bridgedPackets(config),
                         Bridges.access(config.bridges().values())),
-                core.shards().admin(),
+                core.shards(),
                 core.trie(),
                 core.messages());
     }
@@ -50,12 +50,12 @@ record BridgeHostAdapter(
 
     @Override
     public CompletableFuture<Boolean> leads(String clientId) {
-        return sessions.led(sessions.shardOf(clientId)).handle((led, _) -> led != null);
+        return shards.admin(clientId, _ -> true).handle((led, _) -> led != null);
     }
 
     @Override
     public CompletableFuture<Set<String>> filters(String clientId) {
-        return sessions.describe(sessions.shardOf(clientId), List.of(clientId), _ -> true)
+        return shards.admin(clientId, leader -> leader.describe(List.of(clientId), _ -> true))
                 .thenApply(
                         found ->
                                 found.stream()

@@ -21,18 +21,17 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.will.StoredWills;
 import io.carillon.storage.StorageException;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Shows the clients of a shard to operators, and does what they want with them, while this node
- * leads it. Each call takes the shard's loop for a moment.
- */
-final class LeaderAdmin {
+/** Admin operations on a shard's leader. Each runs on the shard's loop and does bounded work. */
+public final class LeaderAdmin {
     private static final int SUBSCRIPTIONS_MAX = 1_000;
     private static final long PAGE_BYTES = 256 * 1024;
 
@@ -57,16 +56,35 @@ final class LeaderAdmin {
         this.queueing = queueing;
     }
 
-    /** All clients; may be gone through in parts while they come and go. */
-    Iterator<Client> clients() {
-        return shard.clients().values().iterator();
+    /** The facts about a client that need no disk read. */
+    public record Brief(
+            String clientId, @Nullable String userName, boolean connected, boolean durable) {}
+
+    /** A session's backlog, including messages in flight. */
+    public record Backlog(Brief client, long bytes) {}
+
+    /** The backlogs in one slice of a scan. */
+    public record Backlogs(List<Backlog> queues, boolean last) {}
+
+    /** The position of a scan over one shard's clients, which may change between slices. */
+    public static final class Cursor {
+        private @Nullable Iterator<Client> remaining;
     }
 
-    /**
-     * Tells how many bytes wait for the next clients with a durable session, as many as may be
-     * looked at in one go.
-     */
-    void queues(Iterator<Client> clients, ObjLongConsumer<Client> found) {
+    /** The next clients of a scan; empty at its end. */
+    public List<Brief> clients(Cursor cursor, int max) {
+        Iterator<Client> clients = resume(cursor);
+        List<Brief> next = new ArrayList<>(max);
+        while (next.size() < max && clients.hasNext()) {
+            next.add(brief(clients.next()));
+        }
+        return next;
+    }
+
+    /** The non-empty queues among the next clients of a scan. */
+    public Backlogs backlogs(Cursor cursor) {
+        Iterator<Client> clients = resume(cursor);
+        List<Backlog> found = new ArrayList<>();
         int reads = 0;
         for (int i = 0; i < LOOKS_MAX && reads < READS_MAX && clients.hasNext(); i++) {
             Client client = clients.next();
@@ -74,14 +92,33 @@ final class LeaderAdmin {
             if (session != null) {
                 Outbox queue = session.outbox();
                 reads += queue.isLoaded() ? 0 : 1;
-                long number = session.row().session();
-                found.accept(client, shard.queues().glance(number, queue::size).bytes());
+                long bytes = shard.queues().glance(session.row().session(), queue::size).bytes();
+                if (bytes > 0) {
+                    found.add(new Backlog(brief(client), bytes));
+                }
             }
         }
+        return new Backlogs(found, !clients.hasNext());
     }
 
-    /** Null if nothing is known of the client. */
-    @Nullable SessionInfo describe(String clientId, Predicate<Subscription> subscriptions) {
+    private Iterator<Client> resume(Cursor cursor) {
+        if (cursor.remaining == null) {
+            cursor.remaining = shard.clients().values().iterator();
+        }
+        return cursor.remaining;
+    }
+
+    private static Brief brief(Client client) {
+        String user = client.principal.userName();
+        return new Brief(client.id, user, client.isConnected(), client.session != null);
+    }
+
+    /** Describes the known clients among these, with their matching subscriptions. */
+    public List<SessionInfo> describe(List<String> clientIds, Predicate<Subscription> filter) {
+        return clientIds.stream().map(id -> describe(id, filter)).filter(Objects::nonNull).toList();
+    }
+
+    private @Nullable SessionInfo describe(String clientId, Predicate<Subscription> subscriptions) {
         Client client = shard.clients().get(clientId);
         if (client == null) {
             return null;
@@ -114,7 +151,7 @@ final class LeaderAdmin {
     }
 
     /** How a session stands for such a message; null if the client has no durable one. */
-    @Nullable SessionState state(String clientId, Message like) {
+    public @Nullable SessionState state(String clientId, Message like) {
         Client client = shard.clients().get(clientId);
         DurableSession session = client == null ? null : client.session;
         if (client == null || session == null) {
@@ -138,7 +175,7 @@ final class LeaderAdmin {
     }
 
     /** Null if the client has no durable session. */
-    @Nullable QueuePage queue(String clientId, long fromSeq, int entriesMax) {
+    public @Nullable QueuePage queue(String clientId, long fromSeq, int entriesMax) {
         DurableSession session = sessionOf(clientId);
         if (session == null) {
             return null;
@@ -150,7 +187,7 @@ final class LeaderAdmin {
     }
 
     /** The place behind the last message that waits; null if there is no durable session. */
-    @Nullable Long queueEnd(String clientId) {
+    public @Nullable Long queueEnd(String clientId) {
         DurableSession session = sessionOf(clientId);
         return session == null ? null : session.outbox().endSeq();
     }
@@ -160,7 +197,7 @@ final class LeaderAdmin {
      *
      * @return how many; null if there is no durable session (any more)
      */
-    @Nullable Integer purge(String clientId, long endSeq, int max) {
+    public @Nullable Integer purge(String clientId, long endSeq, int max) {
         Client client = shard.clients().get(clientId);
         if (client == null || client.session == null) {
             return null;
@@ -172,45 +209,30 @@ final class LeaderAdmin {
         return dropped;
     }
 
-    /** Completes once what was done up to now is durable. */
-    void await(CompletableFuture<Boolean> done) {
-        whenDurable(true, done);
-    }
-
     /**
-     * Ends a client's connection, wherever it is, and its session.
-     *
-     * @param done told how many messages that dropped, once it is durable; null if the client is
-     *     not known
+     * Disconnects a client and deletes its session. Returns the dropped messages, null if unknown.
      */
-    void delete(String clientId, String cause, CompletableFuture<@Nullable Long> done) {
+    public @Nullable Long delete(String clientId, String cause) {
         Client client = shard.clients().get(clientId);
         if (client == null) {
-            done.complete(null);
-            return;
+            return null;
         }
         shard.journal().requireRoom();
         DurableSession session = client.session;
         long messages = session == null ? 0 : session.outbox().size().messages();
         attachments.end(client, cause);
-        whenDurable(messages, done);
+        return messages;
     }
 
-    /**
-     * Gives a client's session to another user, and ends its connection.
-     *
-     * @param done told whether there is a durable session, once its new owner is durable
-     */
-    void give(String clientId, String userName, String cause, CompletableFuture<Boolean> done) {
+    /** Disconnects a client and reassigns its session to a user; false if it has none. */
+    public boolean give(String clientId, String userName, String cause) {
         Client client = shard.clients().get(clientId);
         if (client == null || client.session == null || client.sink() != null) {
-            done.complete(false);
-            return;
+            return false;
         }
         shard.journal().requireRoom();
         attachments.give(client, userName, cause);
-        // One that was to end with its connection has ended.
-        whenDurable(client.session != null, done);
+        return client.session != null; // a session with expiry 0 ended with its connection
     }
 
     private @Nullable DurableSession sessionOf(String clientId) {
@@ -218,7 +240,9 @@ final class LeaderAdmin {
         return client == null ? null : client.session;
     }
 
-    private <T extends @Nullable Object> void whenDurable(T answer, CompletableFuture<T> done) {
+    <T extends @Nullable Object> void commit(
+            Function<LeaderAdmin, T> task, CompletableFuture<T> done) {
+        T answer = task.apply(this);
         Journal journal = shard.journal();
         journal.whenDurable(
                 () -> done.complete(answer),

@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -181,9 +182,22 @@ public final class Shards implements SessionOwner, RetainedSource {
         watcher = next;
     }
 
-    /** The clients of those that this node leads, for operators. */
-    public SessionAdmin admin() {
-        return new SessionAdmin(this);
+    /** Runs a short admin task on a shard's loop. Fails with {@link NotLeader} on a follower. */
+    public <T extends @Nullable Object> CompletableFuture<T> admin(
+            int number, Function<LeaderAdmin, T> task) {
+        return shards[number].call(
+                (leader, done) -> done.complete(task.apply(leader.supervision())));
+    }
+
+    public <T extends @Nullable Object> CompletableFuture<T> admin(
+            String clientId, Function<LeaderAdmin, T> task) {
+        return admin(number(clientId), task);
+    }
+
+    /** Like {@link #admin}, but completes once the shard's changes so far are committed. */
+    public <T extends @Nullable Object> CompletableFuture<T> adminCommit(
+            String clientId, Function<LeaderAdmin, T> task) {
+        return of(clientId).call((leader, done) -> leader.supervision().commit(task, done));
     }
 
     /** Takes in the state of other brokers. */

@@ -211,7 +211,12 @@ final class ArchitectureTest {
     static final ArchRule LINKS_AND_ADMIN_API_KNOW_GRPC =
             noClasses()
                     .that()
-                    .resideOutsideOfPackages("io.carillon.cluster.link.grpc..", "io.carillon.api..")
+                    .resideOutsideOfPackages(
+                            "io.carillon.cluster.link.grpc..",
+                            "io.carillon.api..",
+                            "io.carillon.admin..")
+                    .and()
+                    .doNotHaveSimpleName("AdminApi")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.grpc..");

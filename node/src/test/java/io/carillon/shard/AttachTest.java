@@ -210,13 +210,14 @@ class AttachTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anOperatorGivesASessionToAUser(boolean connected) {
-        SessionAdmin admin = node.shards.admin();
         TestClient former = TestClient.durable(node, "c").subscribe("a", QoS.AT_LEAST_ONCE);
         if (!connected) {
             former.vanish();
         }
-        CompletableFuture<Boolean> given = admin.give("c", "next", "given away");
-        CompletableFuture<Boolean> missing = admin.give("d", "next", "given away");
+        CompletableFuture<Boolean> given =
+                node.shards.adminCommit("c", s -> s.give("c", "next", "given away"));
+        CompletableFuture<Boolean> missing =
+                node.shards.adminCommit("d", s -> s.give("d", "next", "given away"));
         node.run();
         assertTrue(given.join());
         assertFalse(missing.join());
@@ -235,7 +236,8 @@ class AttachTest {
         TestClient.durable(node, "c").vanish();
         TestClient last = TestClient.connect(node, "c", DURABLE.expiry(0));
         assertTrue(last.sessionPresent());
-        CompletableFuture<Boolean> given = node.shards.admin().give("c", "next", "given away");
+        CompletableFuture<Boolean> given =
+                node.shards.adminCommit("c", s -> s.give("c", "next", "given away"));
         node.run();
         assertFalse(given.join());
         node.assertEmptyStore();

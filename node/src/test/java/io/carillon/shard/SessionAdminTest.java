@@ -12,8 +12,7 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Queued;
-import io.carillon.shard.SessionAdmin.Brief;
-import io.carillon.shard.SessionAdmin.Scan;
+import io.carillon.shard.LeaderAdmin.Brief;
 import io.carillon.shard.api.QueuePage;
 import io.carillon.shard.api.SessionInfo;
 import java.util.ArrayList;
@@ -51,10 +50,11 @@ final class SessionAdminTest {
         }
         List<String> found = new ArrayList<>();
         for (int shard = 0; shard < 4; shard++) {
-            Scan scan = node.shards.admin().scan(shard);
-            for (List<Brief> part = answer(scan.next(10));
+            int number = shard;
+            var cursor = new LeaderAdmin.Cursor();
+            for (List<Brief> part = answer(node.shards.admin(number, s -> s.clients(cursor, 10)));
                     !part.isEmpty();
-                    part = answer(scan.next(10))) {
+                    part = answer(node.shards.admin(number, s -> s.clients(cursor, 10)))) {
                 assertTrue(part.size() <= 10);
                 for (Brief client : part) {
                     if (client.clientId().startsWith("stays-")) {
@@ -97,12 +97,13 @@ final class SessionAdminTest {
     }
 
     private SessionInfo info(String clientId) {
-        SessionAdmin admin = node.shards.admin();
         return answer(
-                        admin.describe(
-                                admin.shardOf(clientId),
-                                List.of("nobody", clientId),
-                                each -> each.filter().text().equals("b")))
+                        node.shards.admin(
+                                clientId,
+                                s ->
+                                        s.describe(
+                                                List.of("nobody", clientId),
+                                                each -> each.filter().text().equals("b"))))
                 .getFirst();
     }
 
@@ -163,7 +164,7 @@ final class SessionAdminTest {
     }
 
     private int purge(long end, int max) {
-        Integer dropped = answer(node.shards.admin().purge("c", end, max));
+        Integer dropped = answer(node.shards.admin("c", s -> s.purge("c", end, max)));
         assertNotNull(dropped);
         return dropped;
     }
@@ -173,7 +174,7 @@ final class SessionAdminTest {
     }
 
     private QueuePage queue(long from, int max) {
-        QueuePage page = answer(node.shards.admin().queue("c", from, max));
+        QueuePage page = answer(node.shards.admin("c", s -> s.queue("c", from, max)));
         assertNotNull(page);
         return page;
     }
@@ -206,6 +207,7 @@ final class SessionAdminTest {
     }
 
     private @Nullable Long delete(String clientId) {
-        return answer(node.shards.admin().delete(clientId, "an operator did it"));
+        return answer(
+                node.shards.adminCommit(clientId, s -> s.delete(clientId, "an operator did it")));
     }
 }

@@ -62,7 +62,7 @@ class SessionStateTest {
     @Test
     void whoHasNoSessionIsNotKnown() {
         TestNode node = node(TestNode.SETTINGS.queue(), true);
-        var answer = node.shards.admin().state("nobody", LIKE);
+        var answer = node.shards.admin("nobody", s -> s.state("nobody", LIKE));
         node.run();
         assertNull(answer.join());
     }
@@ -73,7 +73,7 @@ class SessionStateTest {
     }
 
     private static SessionState state(TestNode node, String clientId) {
-        var answer = node.shards.admin().state(clientId, LIKE);
+        var answer = node.shards.admin(clientId, s -> s.state(clientId, LIKE));
         node.run();
         return Objects.requireNonNull(answer.join());
     }

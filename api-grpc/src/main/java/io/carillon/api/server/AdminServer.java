@@ -7,6 +7,7 @@ import io.carillon.api.access.TokenFile;
 import io.carillon.api.http.HttpListener;
 import io.carillon.api.http.HttpSettings;
 import io.carillon.pem.LoadedCertificates;
+import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelHandler;
@@ -16,6 +17,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -77,6 +79,7 @@ public final class AdminServer implements AutoCloseable {
     public static AdminServer start(
             AdminSettings settings,
             BrokerControl control,
+            List<BindableService> nodeServices,
             AdminCounts counts,
             ChannelHandler entrance)
             throws IOException {
@@ -93,7 +96,7 @@ public final class AdminServer implements AutoCloseable {
                         certificates.clientCa(),
                         settings.users(),
                         settings.proxies());
-        Services services = new Services(control, login, counts);
+        Services services = new Services(control, nodeServices, login, counts);
         ExecutorService calls =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("admin-", 0).factory());
         EventLoopGroup loop =

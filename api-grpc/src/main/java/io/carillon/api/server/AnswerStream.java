@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the answer
  */
-final class AnswerStream<T> {
+public final class AnswerStream<T> {
     private final ServerCallStreamObserver<T> call;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ready = lock.newCondition();
@@ -30,7 +30,7 @@ final class AnswerStream<T> {
      *
      * @throws InterruptedException on the thread of {@link Reply.Many}, when the caller is gone
      */
-    void send(T answer) throws InterruptedException {
+    public void send(T answer) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             while (!closed && !call.isReady()) {

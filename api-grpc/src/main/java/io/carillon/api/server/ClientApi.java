@@ -1,9 +1,9 @@
 package io.carillon.api.server;
 
+import com.google.protobuf.Message;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
-import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.ClientLimits;
 import io.carillon.api.v1.ClientServiceGrpc.ClientServiceImplBase;
@@ -57,15 +57,7 @@ final class ClientApi extends ClientServiceImplBase {
     @Override
     public void getClientLimits(
             GetClientLimitsRequest request, StreamObserver<ClientLimits> caller) {
-        Reply.one(
-                caller,
-                () ->
-                        nodes.ask(
-                                        nodes.self(),
-                                        NodeQuestion.newBuilder()
-                                                .setGetClientLimits(request)
-                                                .build())
-                                .getClientLimits());
+        Reply.one(caller, () -> nodes.ask(nodes.self(), request).getClientLimits());
     }
 
     private Client find(String clientId) throws Refused {
@@ -105,7 +97,7 @@ final class ClientApi extends ClientServiceImplBase {
                     DisconnectClientRequest told =
                             request.toBuilder().setReason(reason(request.getReason())).build();
                     return nodes.askHolder(
-                                    NodeQuestion.newBuilder().setDisconnectClient(told).build(),
+                                    told,
                                     new Refused(
                                             Code.FAILED_PRECONDITION,
                                             "client " + clientId + " is not connected"))
@@ -129,10 +121,7 @@ final class ClientApi extends ClientServiceImplBase {
                 caller,
                 () -> {
                     InternalSessionGuard.check(nodes, request.getClientId());
-                    return askLeader(
-                                    request.getClientId(),
-                                    NodeQuestion.newBuilder().setDeleteSession(request))
-                            .getSessionDeleted();
+                    return askLeader(request.getClientId(), request).getSessionDeleted();
                 });
     }
 
@@ -146,9 +135,7 @@ final class ClientApi extends ClientServiceImplBase {
                         throw new Refused(Code.INVALID_ARGUMENT, "user_name is missing");
                     }
                     InternalSessionGuard.check(nodes, request.getClientId());
-                    askLeader(
-                            request.getClientId(),
-                            NodeQuestion.newBuilder().setGiveSession(request));
+                    askLeader(request.getClientId(), request);
                     return GiveSessionResponse.getDefaultInstance();
                 });
     }
@@ -161,26 +148,19 @@ final class ClientApi extends ClientServiceImplBase {
                     int size = MergedPage.size(request.getPageSize());
                     return askLeader(
                                     request.getClientId(),
-                                    NodeQuestion.newBuilder()
-                                            .setListQueue(request.toBuilder().setPageSize(size)))
+                                    request.toBuilder().setPageSize(size).build())
                             .getQueue();
                 });
     }
 
     @Override
     public void purgeQueue(PurgeQueueRequest request, StreamObserver<PurgeQueueResponse> caller) {
-        Reply.one(
-                caller,
-                () ->
-                        askLeader(
-                                        request.getClientId(),
-                                        NodeQuestion.newBuilder().setPurgeQueue(request))
-                                .getQueuePurged());
+        Reply.one(caller, () -> askLeader(request.getClientId(), request).getQueuePurged());
     }
 
     /** Asks the node that leads the shard of a client. */
-    private NodeAnswer askLeader(String clientId, NodeQuestion.Builder question) throws Refused {
-        return nodes.askLeader(question.build(), nobodyLeads(checked(clientId)));
+    private NodeAnswer askLeader(String clientId, Message request) throws Refused {
+        return nodes.askLeader(request, nobodyLeads(checked(clientId)));
     }
 
     private static Refused nobodyLeads(String clientId) {

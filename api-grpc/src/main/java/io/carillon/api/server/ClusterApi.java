@@ -2,7 +2,6 @@ package io.carillon.api.server;
 
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
-import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.AwaitSyncRequest;
 import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.ClusterServiceGrpc.ClusterServiceImplBase;
@@ -64,8 +63,7 @@ final class ClusterApi extends ClusterServiceImplBase {
                         throw new Refused(
                                 Code.INVALID_ARGUMENT, "clients_per_second can't be " + wanted);
                     }
-                    nodes.ask(
-                            drain.getNode(), NodeQuestion.newBuilder().setDrainNode(drain).build());
+                    nodes.ask(drain.getNode(), drain);
                     new Watch(view).drain(drain.getNode(), stream);
                 });
     }
@@ -75,9 +73,7 @@ final class ClusterApi extends ClusterServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
-                    nodes.ask(
-                            request.getNode(),
-                            NodeQuestion.newBuilder().setResumeNode(request).build());
+                    nodes.ask(request.getNode(), request);
                     return ResumeNodeResponse.getDefaultInstance();
                 });
     }
@@ -97,7 +93,7 @@ final class ClusterApi extends ClusterServiceImplBase {
                                         + " has no leader now; try again when it has one");
                     }
                     if (!leader.equals(request.getNode())) {
-                        nodes.ask(leader, NodeQuestion.newBuilder().setMoveLeader(request).build());
+                        nodes.ask(leader, request);
                     }
                     return MoveLeaderResponse.newBuilder().setFormerLeader(leader).build();
                 });
@@ -108,9 +104,7 @@ final class ClusterApi extends ClusterServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
-                    nodes.ask(
-                            request.getNode(),
-                            NodeQuestion.newBuilder().setRetireNode(request).build());
+                    nodes.ask(request.getNode(), request);
                     return RetireNodeResponse.getDefaultInstance();
                 });
     }
@@ -121,8 +115,7 @@ final class ClusterApi extends ClusterServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
-                    nodes.ask(
-                            nodes.self(), NodeQuestion.newBuilder().setRemoveNode(request).build());
+                    nodes.ask(nodes.self(), request);
                     return RemoveNodeResponse.getDefaultInstance();
                 });
     }

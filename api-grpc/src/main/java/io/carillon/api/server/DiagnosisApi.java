@@ -1,7 +1,6 @@
 package io.carillon.api.server;
 
 import com.google.protobuf.util.Timestamps;
-import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Decision;
 import io.carillon.api.v1.DiagnosisServiceGrpc.DiagnosisServiceImplBase;
 import io.carillon.api.v1.ExplainRequest;
@@ -44,12 +43,7 @@ final class DiagnosisApi extends DiagnosisServiceImplBase {
 
     @Override
     public void getHistory(GetHistoryRequest request, StreamObserver<History> caller) {
-        Reply.one(
-                caller,
-                () ->
-                        HistorySum.of(
-                                nodes.ask(NodeQuestion.newBuilder().setGetHistory(request).build())
-                                        .understood()));
+        Reply.one(caller, () -> HistorySum.of(nodes.ask(request).understood()));
     }
 
     @Override
@@ -58,9 +52,7 @@ final class DiagnosisApi extends DiagnosisServiceImplBase {
         Reply.one(
                 caller,
                 () -> {
-                    NodeFanOut.Said said =
-                            nodes.ask(NodeQuestion.newBuilder().setListDisconnects(request).build())
-                                    .understood();
+                    NodeFanOut.Said said = nodes.ask(request).understood();
                     return ListDisconnectsResponse.newBuilder()
                             .addAllDisconnects(
                                     said.answers().values().stream()

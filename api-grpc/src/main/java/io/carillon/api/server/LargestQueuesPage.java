@@ -5,7 +5,6 @@ import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FindLargestQueues;
 import io.carillon.api.between.LargestQueues;
-import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.between.QueueBytes;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.ListClientsResponse;
@@ -75,7 +74,7 @@ final class LargestQueuesPage {
         FindLargestQueues question =
                 FindLargestQueues.newBuilder().setShard(shard).setConditions(request).build();
         return nodes.askLeader(
-                        NodeQuestion.newBuilder().setFindLargestQueues(question).build(),
+                        question,
                         new Refused(
                                 Code.UNAVAILABLE,
                                 "no node leads shard "

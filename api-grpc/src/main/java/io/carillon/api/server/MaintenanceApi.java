@@ -1,9 +1,9 @@
 package io.carillon.api.server;
 
+import com.google.protobuf.Message;
 import io.carillon.api.Refused;
 import io.carillon.api.between.MakeBackup;
 import io.carillon.api.between.NodeAnswer;
-import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.BackupProgress;
 import io.carillon.api.v1.BackupRequest;
 import io.carillon.api.v1.Configuration;
@@ -35,39 +35,35 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
     @Override
     public void getConfiguration(
             GetConfigurationRequest request, StreamObserver<Configuration> caller) {
-        NodeQuestion question = NodeQuestion.newBuilder().setGetConfiguration(request).build();
-        Reply.one(caller, () -> one(request.getNode(), question).getConfiguration());
+        Reply.one(caller, () -> one(request.getNode(), request).getConfiguration());
     }
 
     @Override
     public void listLogLevels(
             ListLogLevelsRequest request, StreamObserver<ListLogLevelsResponse> caller) {
-        NodeQuestion question = NodeQuestion.newBuilder().setListLogLevels(request).build();
-        Reply.one(caller, () -> one(request.getNode(), question).getLogLevels());
+        Reply.one(caller, () -> one(request.getNode(), request).getLogLevels());
     }
 
     @Override
     public void setLogLevel(
             SetLogLevelRequest request, StreamObserver<SetLogLevelResponse> caller) {
-        NodeQuestion question = NodeQuestion.newBuilder().setSetLogLevel(request).build();
         Reply.one(
                 caller,
                 () ->
                         SetLogLevelResponse.newBuilder()
-                                .addAllNodes(some(request.getNode(), question).answers().keySet())
+                                .addAllNodes(some(request.getNode(), request).answers().keySet())
                                 .build());
     }
 
     @Override
     public void reloadCertificates(
             ReloadCertificatesRequest request, StreamObserver<ReloadCertificatesResponse> caller) {
-        NodeQuestion question = NodeQuestion.newBuilder().setReloadCertificates(request).build();
         Reply.one(
                 caller,
                 () -> {
                     ReloadCertificatesResponse.Builder all =
                             ReloadCertificatesResponse.newBuilder();
-                    NodeFanOut.Said said = some(request.getNode(), question);
+                    NodeFanOut.Said said = some(request.getNode(), request);
                     for (NodeAnswer answer : said.answers().values()) {
                         all.addAllListeners(answer.getReloadedCertificates().getListenersList());
                     }
@@ -101,19 +97,15 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
     @Override
     public void listBackups(
             ListBackupsRequest request, StreamObserver<ListBackupsResponse> caller) {
-        NodeQuestion question = NodeQuestion.newBuilder().setListBackups(request).build();
-        Reply.one(caller, () -> one(request.getNode(), question).getBackups());
+        Reply.one(caller, () -> one(request.getNode(), request).getBackups());
     }
 
     private BackupProgress backup(MakeBackup question) throws Refused {
-        return one(
-                        question.getRequest().getNode(),
-                        NodeQuestion.newBuilder().setMakeBackup(question).build())
-                .getBackupProgress();
+        return one(question.getRequest().getNode(), question).getBackupProgress();
     }
 
     /** Asks that node; this one if no name is given. */
-    private NodeAnswer one(String node, NodeQuestion question) throws Refused {
+    private NodeAnswer one(String node, Message question) throws Refused {
         return nodes.ask(node.isEmpty() ? nodes.self() : node, question);
     }
 
@@ -122,7 +114,7 @@ final class MaintenanceApi extends MaintenanceServiceImplBase {
      *
      * @throws Refused if none has done it
      */
-    private NodeFanOut.Said some(String node, NodeQuestion question) throws Refused {
+    private NodeFanOut.Said some(String node, Message question) throws Refused {
         if (!node.isEmpty()) {
             return new NodeFanOut.Said(Map.of(node, one(node, question)), Map.of());
         }

@@ -208,20 +208,13 @@ final class MessageApi extends MessageServiceImplBase {
 
     @Override
     public void publish(PublishRequest request, StreamObserver<PublishResponse> caller) {
-        Reply.one(
-                caller,
-                () ->
-                        nodes.ask(
-                                        nodes.self(),
-                                        NodeQuestion.newBuilder().setPublish(request).build())
-                                .getPublished());
+        Reply.one(caller, () -> nodes.ask(nodes.self(), request).getPublished());
     }
 
     @Override
     public void publishBatch(
             PublishBatchRequest request, StreamObserver<PublishBatchResponse> caller) {
-        NodeQuestion question = NodeQuestion.newBuilder().setPublishBatch(request).build();
-        Reply.one(caller, () -> nodes.ask(nodes.self(), question).getPublishedBatch());
+        Reply.one(caller, () -> nodes.ask(nodes.self(), request).getPublishedBatch());
     }
 
     @Override

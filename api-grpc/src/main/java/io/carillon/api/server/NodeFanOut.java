@@ -1,7 +1,9 @@
 package io.carillon.api.server;
 
+import com.google.protobuf.Message;
 import com.google.rpc.Code;
 import io.carillon.api.BrokerControl;
+import io.carillon.api.Envelopes;
 import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
@@ -20,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Asks nodes, all at once. Blocks; on virtual threads. */
-final class NodeFanOut {
+public final class NodeFanOut {
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final Duration REPEAT_AFTER = Duration.ofMillis(50);
 
@@ -29,13 +31,13 @@ final class NodeFanOut {
      *
      * @param refusals of those that have no answer, with the reason
      */
-    record Said(Map<String, NodeAnswer> answers, Map<String, Refused> refusals) {
+    public record Said(Map<String, NodeAnswer> answers, Map<String, Refused> refusals) {
         /**
          * This, unless no node can answer, however often it is asked.
          *
          * @throws Refused with what is wrong
          */
-        Said understood() throws Refused {
+        public Said understood() throws Refused {
             for (Refused refusal : refusals.values()) {
                 if (answers.isEmpty() || refusal.code() == Code.INVALID_ARGUMENT) {
                     throw refusal;
@@ -54,31 +56,32 @@ final class NodeFanOut {
 
     private final BrokerControl control;
 
-    NodeFanOut(BrokerControl control) {
+    public NodeFanOut(BrokerControl control) {
         this.control = control;
     }
 
-    String self() {
+    public String self() {
         return control.self();
     }
 
     /** The names of all nodes, in reach or not. */
-    List<String> names() {
+    public List<String> names() {
         return control.nodes();
     }
 
     /** Asks one node; waits five seconds at most, and no longer than the caller does. */
-    NodeAnswer ask(String node, NodeQuestion question) throws Refused {
-        return control.ask(node, question, timeoutMillis());
+    public NodeAnswer ask(String node, Message request) throws Refused {
+        return control.ask(node, Envelopes.request(request), timeoutMillis());
     }
 
     /** Asks all nodes the same; takes as long as the slowest, with the same limit. */
-    Said ask(NodeQuestion question) {
-        return ask(question, timeoutMillis());
+    public Said ask(Message request) {
+        return ask(request, timeoutMillis());
     }
 
     /** The same with a limit of its own. */
-    Said ask(NodeQuestion question, long timeoutMillis) {
+    public Said ask(Message request, long timeoutMillis) {
+        NodeQuestion question = Envelopes.request(request);
         Map<String, Future<NodeAnswer>> asked = new LinkedHashMap<>();
         try (ExecutorService askers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (String node : control.nodes()) {
@@ -95,9 +98,9 @@ final class NodeFanOut {
      * Asks all nodes again while their answers are of that kind. Gives up with the last ones after
      * half of the time limit, so that a caller with a deadline still learns the reason.
      */
-    Said askWhile(NodeQuestion question, Predicate<Said> tooEarly) {
+    public Said askWhile(Message request, Predicate<Said> tooEarly) {
         Deadline end = Deadline.after(timeoutMillis() / 2, TimeUnit.MILLISECONDS);
-        Said said = ask(question);
+        Said said = ask(request);
         while (tooEarly.test(said) && !end.isExpired() && !Context.current().isCancelled()) {
             try {
                 Thread.sleep(REPEAT_AFTER);
@@ -105,7 +108,7 @@ final class NodeFanOut {
                 Thread.currentThread().interrupt();
                 break;
             }
-            said = ask(question);
+            said = ask(request);
         }
         return said;
     }
@@ -123,13 +126,13 @@ final class NodeFanOut {
      * @param nowhere thrown if all do
      * @throws Refused what that node says; UNAVAILABLE if it may be one that does not answer
      */
-    NodeAnswer askHolder(NodeQuestion question, Refused nowhere) throws Refused {
-        return holdersAnswer(ask(question), nowhere);
+    public NodeAnswer askHolder(Message request, Refused nowhere) throws Refused {
+        return holdersAnswer(ask(request), nowhere);
     }
 
     /** The same for the leader of a shard. Waits while the shard goes from one to the next. */
-    NodeAnswer askLeader(NodeQuestion question, Refused nobodyLeads) throws Refused {
-        return holdersAnswer(askWhile(question, Said::isDeclinedByAll), nobodyLeads);
+    public NodeAnswer askLeader(Message request, Refused nobodyLeads) throws Refused {
+        return holdersAnswer(askWhile(request, Said::isDeclinedByAll), nobodyLeads);
     }
 
     private static NodeAnswer holdersAnswer(Said said, Refused nowhere) throws Refused {

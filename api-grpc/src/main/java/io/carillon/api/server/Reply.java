@@ -11,18 +11,18 @@ import java.time.Duration;
  * Answers a call from plain Java: a method that returns the answer, or sends several, and throws
  * {@link Refused} where there is none. Methods may block.
  */
-final class Reply {
+public final class Reply {
     private static final Duration PERMISSION_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** Finds the answer. */
     @FunctionalInterface
-    interface One<T> {
+    public interface One<T> {
         T find() throws Refused;
     }
 
     /** Sends answers one after the other, and returns after the last. */
     @FunctionalInterface
-    interface Many<T> {
+    public interface Many<T> {
         /**
          * Runs on a thread of its own, which is interrupted when the caller is gone or its time is
          * over.
@@ -33,7 +33,7 @@ final class Reply {
     private Reply() {}
 
     /** Gives the caller one answer. */
-    static <T> void one(StreamObserver<T> caller, One<T> answer) {
+    public static <T> void one(StreamObserver<T> caller, One<T> answer) {
         T found;
         try {
             found = answer.find();
@@ -49,7 +49,7 @@ final class Reply {
     }
 
     /** Gives the caller answers as they come; returns at once. */
-    static <T> void many(StreamObserver<T> caller, Many<T> answers) {
+    public static <T> void many(StreamObserver<T> caller, Many<T> answers) {
         ServerCallStreamObserver<T> call = (ServerCallStreamObserver<T>) caller;
         AnswerStream<T> stream = new AnswerStream<>(call, CallPermission.CURRENT.get());
         Thread thread =

@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import io.carillon.api.BrokerControl;
 import io.carillon.api.access.Login;
+import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
@@ -11,7 +12,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The services of the admin API, each behind the check of who calls. */
-record Services(BrokerControl control, Login login, AdminCounts counts) {
+record Services(
+        BrokerControl control,
+        List<BindableService> nodeServices,
+        Login login,
+        AdminCounts counts) {
 
     /**
      * All of them, for the callers at a listening socket.
@@ -23,7 +28,8 @@ record Services(BrokerControl control, Login login, AdminCounts counts) {
         AuthInterceptor check =
                 new AuthInterceptor(login, counts, socket.pipeline()::fireUserEventTriggered);
         NodeFanOut nodes = new NodeFanOut(control);
-        return Stream.of(
+        Stream<BindableService> builtIn =
+                Stream.of(
                         new ClusterApi(nodes),
                         new MaintenanceApi(nodes),
                         new ClientApi(nodes),
@@ -36,7 +42,8 @@ record Services(BrokerControl control, Login login, AdminCounts counts) {
                         new SinkApi(nodes),
                         new ImportApi(nodes),
                         new HealthApi(nodes),
-                        ProtoReflectionServiceV1.newInstance())
+                        ProtoReflectionServiceV1.newInstance());
+        return Stream.concat(builtIn, nodeServices.stream())
                 .map(service -> ServerInterceptors.intercept(service, check))
                 .toList();
     }

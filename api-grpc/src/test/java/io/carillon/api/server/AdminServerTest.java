@@ -35,6 +35,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -67,6 +68,7 @@ final class AdminServerTest {
                                 AdminUsers.NONE,
                                 new TrustedProxies(_ -> false)),
                         node,
+                        List.of(),
                         counts,
                         new ChannelInboundHandlerAdapter());
         channel =

@@ -8,7 +8,7 @@ import io.carillon.api.between.Coverage;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.connection.ConnectionInfo;
-import io.carillon.shard.SessionAdmin;
+import io.carillon.shard.Shards;
 import io.carillon.shard.api.SessionInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,12 +27,12 @@ final class ClientDescriber {
 
     private final ClientViews parts;
     private final ConnectionAdmin connections;
-    private final SessionAdmin sessions;
+    private final Shards shards;
 
-    ClientDescriber(String node, ConnectionAdmin connections, SessionAdmin sessions) {
+    ClientDescriber(String node, ConnectionAdmin connections, Shards shards) {
         this.parts = new ClientViews(node);
         this.connections = connections;
-        this.sessions = sessions;
+        this.shards = shards;
     }
 
     /**
@@ -71,15 +71,15 @@ final class ClientDescriber {
             List<String> clientIds, Predicate<Subscription> subscriptions) {
         Map<Integer, List<String>> byShard = new HashMap<>();
         for (String clientId : clientIds) {
-            byShard.computeIfAbsent(sessions.shardOf(clientId), _ -> new ArrayList<>())
-                    .add(clientId);
+            byShard.computeIfAbsent(shards.number(clientId), _ -> new ArrayList<>()).add(clientId);
         }
         Map<CompletableFuture<List<SessionInfo>>, Integer> asked = new LinkedHashMap<>();
         byShard.forEach(
                 (shard, ids) -> {
                     for (int i = 0; i < ids.size(); i += SLICE) {
                         List<String> slice = ids.subList(i, Math.min(i + SLICE, ids.size()));
-                        asked.put(sessions.describe(shard, slice, subscriptions), shard);
+                        asked.put(
+                                shards.admin(shard, s -> s.describe(slice, subscriptions)), shard);
                     }
                 });
         return asked;

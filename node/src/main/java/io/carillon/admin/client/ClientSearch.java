@@ -14,8 +14,9 @@ import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.listen.channel.ClientAddress;
-import io.carillon.shard.SessionAdmin;
-import io.carillon.shard.SessionAdmin.Brief;
+import io.carillon.shard.LeaderAdmin;
+import io.carillon.shard.LeaderAdmin.Brief;
+import io.carillon.shard.Shards;
 import io.carillon.topic.SubscriptionIndex;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,19 +33,19 @@ final class ClientSearch {
 
     private final String node;
     private final ConnectionAdmin connections;
-    private final SessionAdmin sessions;
+    private final Shards shards;
     private final LedShards led;
     private final SubscriptionIndex directory;
 
     ClientSearch(
             String node,
             ConnectionAdmin connections,
-            SessionAdmin sessions,
+            Shards shards,
             LedShards led,
             SubscriptionIndex directory) {
         this.node = node;
         this.connections = connections;
-        this.sessions = sessions;
+        this.shards = shards;
         this.led = led;
         this.directory = directory;
     }
@@ -143,8 +144,8 @@ final class ClientSearch {
 
     private void findSessions(int shard, ListClientsRequest wanted, Found found) throws Refused {
         Glob users = new Glob(wanted.getUserName());
-        SessionAdmin.Scan scan = sessions.scan(shard);
-        List<Brief> next = Await.answer(scan.next(SLICE));
+        var cursor = new LeaderAdmin.Cursor();
+        List<Brief> next = Await.answer(shards.admin(shard, s -> s.clients(cursor, SLICE)));
         while (!next.isEmpty()) {
             for (Brief client : next) {
                 boolean state = wanted.getState() != State.AWAY || !client.connected();
@@ -152,7 +153,7 @@ final class ClientSearch {
                     found.add(client.clientId());
                 }
             }
-            next = Await.answer(scan.next(SLICE));
+            next = Await.answer(shards.admin(shard, s -> s.clients(cursor, SLICE)));
         }
     }
 

@@ -11,10 +11,11 @@ import io.carillon.api.between.FindLargestQueues;
 import io.carillon.api.between.QueueBytes;
 import io.carillon.api.v1.ListClientsRequest.State;
 import io.carillon.api.v1.ListLargestQueuesRequest;
-import io.carillon.shard.SessionAdmin;
-import io.carillon.shard.SessionAdmin.Brief;
-import io.carillon.shard.SessionAdmin.QueuesPart;
-import io.carillon.shard.SessionAdmin.Waiting;
+import io.carillon.shard.LeaderAdmin;
+import io.carillon.shard.LeaderAdmin.Backlog;
+import io.carillon.shard.LeaderAdmin.Backlogs;
+import io.carillon.shard.LeaderAdmin.Brief;
+import io.carillon.shard.Shards;
 import java.util.Comparator;
 import java.util.function.Predicate;
 
@@ -23,15 +24,15 @@ import java.util.function.Predicate;
  * no more than are asked for. Blocks.
  */
 final class LargestQueues {
-    private static final Comparator<Waiting> LARGEST_FIRST =
-            Comparator.comparingLong(Waiting::bytes)
+    private static final Comparator<Backlog> LARGEST_FIRST =
+            Comparator.comparingLong(Backlog::bytes)
                     .reversed()
                     .thenComparing(each -> each.client().clientId());
 
-    private final SessionAdmin sessions;
+    private final Shards shards;
 
-    LargestQueues(SessionAdmin sessions) {
-        this.sessions = sessions;
+    LargestQueues(Shards shards) {
+        this.shards = shards;
     }
 
     /**
@@ -42,24 +43,23 @@ final class LargestQueues {
     io.carillon.api.between.LargestQueues find(FindLargestQueues question) throws Refused {
         int shard = question.getShard();
         int limit = question.getConditions().getLimit();
-        if (shard < 0 || shard >= sessions.shardCount() || limit < 1) {
+        if (shard < 0 || shard >= shards.count() || limit < 1) {
             throw new Refused(Code.INVALID_ARGUMENT, "shard or limit is out of range");
         }
         Predicate<Brief> wanted = conditions(question.getConditions());
-        PageOf<Waiting> largest = new PageOf<>(LARGEST_FIRST, limit);
-        SessionAdmin.Scan scan = sessions.scan(shard);
-        QueuesPart part;
+        PageOf<Backlog> largest = new PageOf<>(LARGEST_FIRST, limit);
+        var cursor = new LeaderAdmin.Cursor();
+        Backlogs part;
         do {
-            part = Await.answer(scan.nextQueues());
-            for (Waiting each : part.queues()) {
+            part = Await.answer(shards.admin(shard, s -> s.backlogs(cursor)));
+            for (Backlog each : part.queues()) {
                 if (wanted.test(each.client())) {
                     largest.add(each);
                 }
             }
         } while (!part.last());
-        var answer =
-                io.carillon.api.between.LargestQueues.newBuilder().setShards(sessions.shardCount());
-        for (Waiting each :
+        var answer = io.carillon.api.between.LargestQueues.newBuilder().setShards(shards.count());
+        for (Backlog each :
                 largest.things(one -> one.client().clientId().length(), AdminViews.PAGE_BYTES)) {
             answer.addQueues(
                     QueueBytes.newBuilder()

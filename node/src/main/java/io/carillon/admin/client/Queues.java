@@ -3,14 +3,18 @@ package io.carillon.admin.client;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
+import io.carillon.api.v1.DeleteSessionRequest;
 import io.carillon.api.v1.DeleteSessionResponse;
+import io.carillon.api.v1.GiveSessionRequest;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListQueueResponse;
+import io.carillon.api.v1.PurgeQueueRequest;
 import io.carillon.api.v1.PurgeQueueResponse;
 import io.carillon.api.v1.QueuedMessage;
 import io.carillon.record.Queued;
-import io.carillon.shard.SessionAdmin;
+import io.carillon.shard.Shards;
 import io.carillon.shard.api.QueuePage;
 
 /** Looks into the durable sessions that this node leads, empties, gives and ends them. Blocks. */
@@ -21,10 +25,17 @@ final class Queues {
     /** The log takes so many slices without being waited for. */
     private static final int SLICES_UNDER_WAY = 64;
 
-    private final SessionAdmin sessions;
+    private final Shards shards;
 
-    Queues(SessionAdmin sessions) {
-        this.sessions = sessions;
+    Queues(Shards shards) {
+        this.shards = shards;
+    }
+
+    public void register(Handlers handlers) {
+        handlers.on(ListQueueRequest.class, this::list);
+        handlers.on(PurgeQueueRequest.class, r -> purge(r.getClientId()));
+        handlers.on(DeleteSessionRequest.class, r -> delete(r.getClientId()));
+        handlers.onCommand(GiveSessionRequest.class, r -> give(r.getClientId(), r.getUserName()));
     }
 
     ListQueueResponse list(ListQueueRequest request) throws Refused {
@@ -34,7 +45,9 @@ final class Queues {
         int bytes = 0;
         while (true) {
             int wanted = Math.min(SLICE, request.getPageSize() - page.getMessagesCount());
-            QueuePage read = Await.answer(sessions.queue(clientId, from, wanted));
+            long first = from;
+            QueuePage read =
+                    Await.answer(shards.admin(clientId, s -> s.queue(clientId, first, wanted)));
             if (read == null) {
                 throw noSession(clientId);
             }
@@ -81,17 +94,18 @@ final class Queues {
 
     /** In slices: the shard serves others in between. */
     PurgeQueueResponse purge(String clientId) throws Refused {
-        Long end = Await.answer(sessions.queueEnd(clientId));
+        Long end = Await.answer(shards.admin(clientId, s -> s.queueEnd(clientId)));
         if (end == null) {
             throw noSession(clientId);
         }
         long dropped = 0;
         for (int slices = 1; ; slices++) {
-            Integer count = Await.answer(sessions.purge(clientId, end, SLICE));
+            Integer count =
+                    Await.answer(shards.admin(clientId, s -> s.purge(clientId, end, SLICE)));
             dropped += count == null ? 0 : count;
             boolean done = count == null || count < SLICE;
             if (done || slices % SLICES_UNDER_WAY == 0) {
-                Await.answer(sessions.durable(sessions.shardOf(clientId)));
+                Await.answer(shards.adminCommit(clientId, _ -> true));
             }
             if (done) {
                 return PurgeQueueResponse.newBuilder().setDroppedMessages(dropped).build();
@@ -100,7 +114,8 @@ final class Queues {
     }
 
     DeleteSessionResponse delete(String clientId) throws Refused {
-        Long dropped = Await.answer(sessions.delete(clientId, "an operator deleted the session"));
+        String cause = "an operator deleted the session";
+        Long dropped = Await.answer(shards.adminCommit(clientId, s -> s.delete(clientId, cause)));
         if (dropped == null) {
             throw noSession(clientId);
         }
@@ -109,7 +124,7 @@ final class Queues {
 
     void give(String clientId, String userName) throws Refused {
         String cause = "an operator gave the session to another user";
-        if (!Await.answer(sessions.give(clientId, userName, cause))) {
+        if (!Await.answer(shards.adminCommit(clientId, s -> s.give(clientId, userName, cause)))) {
             throw noSession(clientId);
         }
     }

@@ -7,10 +7,13 @@ import static io.carillon.admin.explain.Steps.Check.PACKET_SIZE;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
+import io.carillon.api.between.FollowMessage;
 import io.carillon.api.between.MessagePath;
 import io.carillon.api.between.SessionHere;
 import io.carillon.api.v1.ExplainRequest;
+import io.carillon.api.v1.ListDisconnectsRequest;
 import io.carillon.api.v1.ListDisconnectsResponse;
 import io.carillon.auth.AccessDecision;
 import io.carillon.delivery.ShardDelivery;
@@ -21,7 +24,7 @@ import io.carillon.net.ConnectionAdmin;
 import io.carillon.net.connection.ConnectionState;
 import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.session.DropRecord;
-import io.carillon.shard.SessionAdmin;
+import io.carillon.shard.Shards;
 import io.carillon.shard.api.SessionState;
 import io.carillon.topic.FilterMatcher;
 import io.carillon.topic.Match;
@@ -35,7 +38,7 @@ public final class Explainer {
     private final TopicTrie trie;
     private final Routes routes;
     private final ConnectionAdmin connections;
-    private final SessionAdmin sessions;
+    private final Shards shards;
     private final ShardDelivery shardDelivery;
 
     public Explainer(
@@ -43,14 +46,19 @@ public final class Explainer {
             TopicTrie trie,
             Routes routes,
             ConnectionAdmin connections,
-            SessionAdmin sessions,
+            Shards shards,
             ShardDelivery shardDelivery) {
         this.node = node;
         this.trie = trie;
         this.routes = routes;
         this.connections = connections;
-        this.sessions = sessions;
+        this.shards = shards;
         this.shardDelivery = shardDelivery;
+    }
+
+    public void register(Handlers handlers) {
+        handlers.on(FollowMessage.class, r -> follow(r.getMessage()));
+        handlers.on(ListDisconnectsRequest.class, r -> disconnects(r.getClientId()));
     }
 
     /**
@@ -122,12 +130,12 @@ public final class Explainer {
             path.setSession(
                     SessionHere.newBuilder()
                             .setDurable(durable)
-                            .setShard(sessions.shardOf(id))
+                            .setShard(shards.number(id))
                             .setMatches(matches));
             recent(id, asked.topic(), session.decisions(), path);
         }
         if (connection == null || connection.session() == null) {
-            var lost = Await.answer(shardDelivery.lost(sessions.shardOf(id)));
+            var lost = Await.answer(shardDelivery.lost(shards.number(id)));
             recent(id, asked.topic(), lost, path);
         }
         ended(id, path);
@@ -137,8 +145,9 @@ public final class Explainer {
     private @Nullable SessionState durable(ExplainedMessage asked, MessagePath.Builder path)
             throws Refused {
         try {
+            String id = asked.clientId();
             SessionState session =
-                    Await.answer(sessions.state(asked.clientId(), asked.packet().message()));
+                    Await.answer(shards.admin(id, s -> s.state(id, asked.packet().message())));
             path.setLeadsShard(true);
             return session;
         } catch (Refused e) {

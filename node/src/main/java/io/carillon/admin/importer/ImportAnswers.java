@@ -2,6 +2,7 @@ package io.carillon.admin.importer;
 
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Await;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.ImportResult;
 import io.carillon.api.v1.ImportResult.Outcome;
@@ -34,6 +35,10 @@ public final class ImportAnswers {
     /** Hands an item to its shard. */
     private interface Start {
         CompletableFuture<ImportOutcome> run() throws Refused;
+    }
+
+    public void register(Handlers handlers) {
+        handlers.on(ImportStateRequest.class, this::store);
     }
 
     /** What is of other nodes' shards has no outcome. */

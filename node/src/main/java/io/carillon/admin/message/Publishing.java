@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes messages of operators, as if a client of this node had. Blocks. */
-final class Publishing {
+public final class Publishing {
     private final TopicTrie trie;
     private final MessageRouter router;
     private final PoisonTopics poisonTopics;
@@ -35,7 +35,7 @@ final class Publishing {
     private final int bytesMax;
     private final InstantSource clock;
 
-    Publishing(
+    public Publishing(
             TopicTrie trie,
             MessageRouter router,
             PoisonTopics poisonTopics,

@@ -2,7 +2,7 @@ package io.carillon.admin.reply;
 
 import io.carillon.api.Refused;
 import io.carillon.api.between.Coverage;
-import io.carillon.shard.SessionAdmin;
+import io.carillon.shard.Shards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,16 +10,16 @@ import java.util.stream.IntStream;
 
 /** The shards that this node leads now: what its answers speak for. Blocks. */
 public final class LedShards {
-    private final SessionAdmin sessions;
+    private final Shards shards;
 
-    public LedShards(SessionAdmin sessions) {
-        this.sessions = sessions;
+    public LedShards(Shards shards) {
+        this.shards = shards;
     }
 
     /** Their numbers, upwards. */
     public List<Integer> now() {
         List<CompletableFuture<Integer>> asked =
-                IntStream.range(0, sessions.shardCount()).mapToObj(sessions::led).toList();
+                IntStream.range(0, shards.count()).mapToObj(n -> shards.admin(n, _ -> n)).toList();
         List<Integer> led = new ArrayList<>();
         for (CompletableFuture<Integer> each : asked) {
             try {
@@ -32,6 +32,6 @@ public final class LedShards {
     }
 
     public Coverage coverage(List<Integer> led) {
-        return Coverage.newBuilder().addAllLed(led).setShards(sessions.shardCount()).build();
+        return Coverage.newBuilder().addAllLed(led).setShards(shards.count()).build();
     }
 }

@@ -1,6 +1,7 @@
 package io.carillon.admin.user;
 
 import com.google.rpc.Code;
+import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Glob;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FindUsers;
@@ -8,6 +9,7 @@ import io.carillon.api.between.HashPassword;
 import io.carillon.api.between.PasswordHashes;
 import io.carillon.api.between.SetUser;
 import io.carillon.api.between.UsersHere;
+import io.carillon.api.v1.ReloadUsersRequest;
 import io.carillon.api.v1.ReloadedUsers;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
@@ -21,6 +23,13 @@ import java.util.Optional;
  * @param passwords empty if the node has no file of them
  */
 public record UserAnswers(Optional<PasswordFile> passwords) {
+
+    public void register(Handlers handlers) {
+        handlers.on(HashPassword.class, this::hash);
+        handlers.on(FindUsers.class, this::find);
+        handlers.onCommand(SetUser.class, this::set);
+        handlers.on(ReloadUsersRequest.class, _ -> reload());
+    }
 
     /** Hashes a new password; the node needs no file for it. */
     public PasswordHashes hash(HashPassword question) {

@@ -1,0 +1,24 @@
+package io.carillon.admin.message;
+
+import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.reply.LedShards;
+import io.carillon.api.between.FindSubscriptions;
+import io.carillon.api.between.ReadRetained;
+import io.carillon.api.v1.ListRetainedRequest;
+import io.carillon.api.v1.PublishBatchRequest;
+import io.carillon.api.v1.PublishRequest;
+import io.carillon.shard.Shards;
+import io.carillon.topic.TopicTrie;
+
+/** Serves requests about this node's subscriptions and retained messages, and publishes. */
+public record MessageHandlers(String node, TopicTrie trie, Shards shards, Publishing publishing) {
+    public void register(Handlers handlers) {
+        LedShards led = new LedShards(shards);
+        handlers.on(
+                FindSubscriptions.class, new SubscriptionSearch(node, trie.directory(), led)::find);
+        handlers.on(ListRetainedRequest.class, new RetainedPages(shards, led)::read);
+        handlers.on(ReadRetained.class, new RetainedSlices(shards)::read);
+        handlers.on(PublishRequest.class, publishing::publish);
+        handlers.on(PublishBatchRequest.class, new BatchPublishing(publishing)::publish);
+    }
+}
