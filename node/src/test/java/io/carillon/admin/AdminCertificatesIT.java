@@ -72,7 +72,7 @@ final class AdminCertificatesIT {
         carillonctl.expect(NOT_ALLOWED, "carillonctl: ", "node", "list", "--context", "guest");
         // Of another authority: not even shown to the node.
         carillonctl.expect(NOT_ALLOWED, "no certificate", "node", "list", "--context", "stranger");
-        carillonctl.expect(NO_NODE, "no node answers", "node", "list");
+        carillonctl.expect(NO_NODE, "cannot reach a node", "node", "list");
     }
 
     private static X509Bundle authority(String subject) throws Exception {

@@ -74,19 +74,19 @@ final class CarillonctlIT {
         expect("Protocol +MQTT 5.0", "client", "show", CLIENT);
         expect("home/\\+ +kitchen +1 +n1", "subscription", "list", "--client", CLIENT);
         expect("home/\\+ +kitchen", "subscription", "match", "home/x");
-        expect(2, "goes with a client id", "session", "list", "--sort", "bytes", "--node", "n1");
+        expect(2, "can be combined with a client ID", "session", "list", "--sort", "bytes", "--node", "n1");
         expect("arrives|reaches", "explain", "-c", CLIENT, "-t", "home/x");
         expect(7, "does not|nobody|no subscription", "explain", "-c", CLIENT, "-t", "garden/x");
         expect("disconnected from n1", "client", "disconnect", CLIENT, "--reason", "test");
 
         expect("Published\\.", "publish", "home/x", "warm", "--content-type", "text/plain");
-        expect("kitchen +away +n1", "session", "list");
-        expect("kitchen +away +n1", "session", "list", "--sort", "bytes");
+        expect("kitchen +offline +n1", "session", "list");
+        expect("kitchen +offline +n1", "session", "list", "--sort", "bytes");
         expect("Queue +1 messages", "session", "show", CLIENT);
-        expect("home/x +1 +4 B +waits +warm", "queue", "list", CLIENT, "--payloads");
+        expect("home/x +1 +4 B +queued +warm", "queue", "list", CLIENT, "--payloads");
         expect("\"topic\": \"home/x\"", "queue", "list", CLIENT, "-o", "json");
-        expect("1 messages for kitchen are dropped", "queue", "purge", CLIENT, "--yes");
-        expect("is deleted, with 0 messages", "session", "delete", CLIENT, "--yes");
+        expect("1 queued messages for kitchen were dropped", "queue", "purge", CLIENT, "--yes");
+        expect("Deleted the session of .* with 0 messages", "session", "delete", CLIENT, "--yes");
         expect(3, CLIENT, "client", "show", CLIENT);
     }
 
@@ -98,9 +98,9 @@ final class CarillonctlIT {
         expect("lamp/2 +1 +3 B", "retained", "list", "lamp/#");
         expect("^lamp/2 .*\\Rlamp/1 ", "retained", "list", "lamp/#", "--sort", "bytes");
         expect("lamp +2 +", "retained", "size", "lamp/#");
-        expect("Nothing is retained for lamp/1", "retained", "delete", "lamp/1");
-        expect("1 retained messages are deleted", "retained", "purge", "lamp/#", "--yes");
-        expect(3, "nothing is retained for lamp/2", "retained", "get", "lamp/2");
+        expect("Deleted the retained message for lamp/1", "retained", "delete", "lamp/1");
+        expect("1 retained messages were deleted", "retained", "purge", "lamp/#", "--yes");
+        expect(3, "no retained message for lamp/2", "retained", "get", "lamp/2");
     }
 
     @Test
@@ -108,11 +108,11 @@ final class CarillonctlIT {
         expect("n1\\* +ready", "cluster", "status");
         expect("n1\\* +ready", "node", "list");
         expect("Shards +16 led", "node", "show", "n1");
-        expect(3, "there are \\[n1\\]", "node", "show", "n2");
+        expect(3, "known nodes: \\[n1\\]", "node", "show", "n2");
         expect("15 +n1 +n1", "shard", "list");
         expect("replicas in sync", "cluster", "sync");
         expect("name: n1", "config", "show");
-        expect("io.carillon.net is at debug on n1", "log", "set", "io.carillon.net", "debug");
+        expect("io.carillon.net is set to debug on n1", "log", "set", "io.carillon.net", "debug");
         expect("io.carillon.net +DEBUG", "log", "list");
         expect("No listener has a certificate", "cert", "reload");
         expect("Copied .* to .*backups/first", "backup", "first");
@@ -130,7 +130,7 @@ final class CarillonctlIT {
     void librariesTellNoSecrets() throws IOException {
         String token = Files.readString(folder.resolve("data/admin.token")).strip();
         String password = "correct horse";
-        expect("io.grpc.netty is at debug on n1", "log", "set", "io.grpc.netty", "debug");
+        expect("io.grpc.netty is set to debug on n1", "log", "set", "io.grpc.netty", "debug");
         try (AdminCalls admin = new AdminCalls(broker.address("admin"), token)) {
             SetPasswordRequest request =
                     SetPasswordRequest.newBuilder()
@@ -139,7 +139,7 @@ final class CarillonctlIT {
                             .build();
             assertThrows(StatusRuntimeException.class, () -> admin.users().setPassword(request));
         } finally {
-            expect("io.grpc.netty is at", "log", "set", "io.grpc.netty", "default");
+            expect("io.grpc.netty is set to", "log", "set", "io.grpc.netty", "default");
         }
         await().until(() -> broker.output().contains("INBOUND DATA"));
         String log = broker.output();
@@ -164,7 +164,7 @@ final class CarillonctlIT {
         assertTrue(users.lines().allMatch(line -> line.startsWith("ann:")), users);
 
         Files.writeString(file, "ann:pen\n");
-        expect(1, "n1 +1 +still the old ones: .*users, line 1: no hash", "user", "reload");
+        expect(1, "n1 +1 +reload failed, keeping the previous users: .*users, line 1: no hash", "user", "reload");
         expect(1, "line 1: no hash", "user", "remove", "ann", "--yes");
         Files.writeString(file, users);
         expect("n1 +1 +read", "user", "reload");
@@ -216,7 +216,7 @@ final class CarillonctlIT {
         client.awaitEnd();
         expect("client +rogue .* floods", "ban", "list");
         assertThrows(RefusedException.class, () -> connect("rogue"));
-        expect("banned no longer", "ban", "lift", "--client", "rogue");
+        expect("no longer banned", "ban", "lift", "--client", "rogue");
         connect("rogue");
         expect(3, "not banned", "ban", "lift", "--client", "rogue");
         expect(2, "neither an address", "ban", "add", "--network", "example.org");

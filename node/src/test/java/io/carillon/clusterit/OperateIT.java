@@ -97,7 +97,7 @@ final class OperateIT {
         node.awaitUnready();
         traffic.awaitAcknowledgements(SOME);
 
-        carillonctl(node).expect("takes clients again", "node", "resume", node.name());
+        carillonctl(node).expect("accepts clients again", "node", "resume", node.name());
         node.awaitReady();
         clients.connect(node, ClientOptions.transientSession(Names.clientId()));
         await("it leads again")
@@ -124,7 +124,7 @@ final class OperateIT {
                         .orElseThrow();
         carillonctl(THREE.node(2))
                 .expect(
-                        "before it was " + shard.getLeader(),
+                        "the previous leader was " + shard.getLeader(),
                         "shard",
                         "move",
                         String.valueOf(shard.getNumber()),
@@ -242,7 +242,7 @@ final class OperateIT {
     void aNodeIsRetiredAndKept() {
         ClusterNode node = THREE.node(1);
         Carillonctl other = carillonctl(THREE.node(0));
-        other.expect("gives up its replicas", "node", "retire", node.name());
+        other.expect("Decommissioning node", "node", "retire", node.name());
         await("it is known").until(() -> describe(node).getState() == Node.State.RETIRING);
         other.expect("stays", "node", "retire", node.name(), "--undo");
         other.expect("(\\d+) of \\1 replicas in sync", "cluster", "sync");

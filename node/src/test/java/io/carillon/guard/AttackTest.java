@@ -301,7 +301,7 @@ final class AttackTest {
 
             Carillonctl carillonctl = node.carillonctl();
             carillonctl.expect("client +twin .* more than 5 times", "ban", "list");
-            carillonctl.expect("banned no longer", "ban", "lift", "--client", "twin");
+            carillonctl.expect("no longer banned", "ban", "lift", "--client", "twin");
             assertEquals(ReasonCode.SUCCESS, answer(node, "twin"));
         }
     }

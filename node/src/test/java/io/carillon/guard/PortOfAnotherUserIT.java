@@ -35,7 +35,7 @@ final class PortOfAnotherUserIT {
             try {
                 await().atMost(30, SECONDS).until(() -> accepts(port));
                 Carillonctl misled = new Carillonctl("127.0.0.1:" + port, folder);
-                misled.expect(4, "admin.token was asked for, and not shown", "node", "list");
+                misled.expect(4, "admin.token, but it was not sent", "node", "list");
                 // Who names it has decided.
                 String token = folder.resolve("data").resolve("admin.token").toString();
                 misled.expect("ready", "node", "list", "--token-file", token);

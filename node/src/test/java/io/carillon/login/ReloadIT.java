@@ -170,7 +170,7 @@ final class ReloadIT {
     void anInvalidKeyIsReportedAndChangesNothing() throws Exception {
         write("own.key", "invalid", Trigger.COMMAND);
         try {
-            ctl(1, "cluster.tls.*still the old one", "cert", "reload");
+            ctl(1, "cluster.tls.*keeping the previous certificate", "cert", "reload");
             assertCertificatesInUse();
         } finally {
             write("own.key", identity.getPrivateKeyPEM(), Trigger.COMMAND);

@@ -54,14 +54,14 @@ final class RestorationTest {
         Map<String, Long> files = files(copy);
         ctl.expect(3, "there are list, monday", restore("tuesday"));
         String said = ctl.run(restore("monday"));
-        assertTrue(said.contains(data + " has the data of " + copy + " now"), said);
+        assertTrue(said.contains(data + " from " + copy + ". Start"), said);
         assertEquals("before", retained());
         assertEquals(files, files(copy));
         assertFalse(Files.exists(data.resolve("backup")), "a node has gone on from it");
 
-        Matcher replaced = Pattern.compile("before is in (\\S+):").matcher(said);
+        Matcher replaced = Pattern.compile("previous data is in (\\S+);").matcher(said);
         assertTrue(replaced.find(), said);
-        ctl.expect("has the data of", restore(replaced.group(1)));
+        ctl.expect("Restored", restore(replaced.group(1)));
         assertEquals("after", retained());
     }
 

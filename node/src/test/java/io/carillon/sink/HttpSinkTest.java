@@ -156,7 +156,7 @@ final class HttpSinkTest {
         }
         node.publish("a/binary", new byte[] {-1});
         node.publish("a/1", "7");
-        node.ctl().expect("goes on", "sink", "resume", "s");
+        node.ctl().expect("is resumed", "sink", "resume", "s");
 
         List<Publish> letters = node.deadLetters(2);
         assertEquals("bad", new String(letters.getFirst().message().payload(), UTF_8));
@@ -221,7 +221,7 @@ final class HttpSinkTest {
         start();
         node.ctl()
                 .expect(
-                        "The target has it after \\d+ ms: HTTP 200 thanks",
+                        "The target accepted the message in \\d+ ms: HTTP 200 thanks",
                         "sink",
                         "test",
                         "s",
@@ -236,7 +236,7 @@ final class HttpSinkTest {
         assertTrue(
                 node.ctl()
                         .run("sink", "show", "other")
-                        .contains("there is no sink other; there are [s]"));
+                        .contains("unknown sink other; known sinks: [s]"));
         assertTrue(node.ctl().run("sink", "schema", "s").contains("it is not for PostgreSQL"));
     }
 }

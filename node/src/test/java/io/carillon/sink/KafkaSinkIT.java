@@ -102,7 +102,7 @@ final class KafkaSinkIT {
         node.publish("carillon-positions", "forged");
         node.publish("x".repeat(300), "name");
         node.publish("odd", "3");
-        node.ctl().expect("goes on", "sink", "resume", "stream");
+        node.ctl().expect("is resumed", "sink", "resume", "stream");
 
         List<String> reasons =
                 node.deadLetters(4).stream()

@@ -88,7 +88,7 @@ final class PostgresSinkIT {
         node.publish("sensors/e", new byte[] {-1});
         node.publish("sensors/too-long", "{}");
         node.publish("sensors/f", "{}");
-        node.ctl().expect("goes on", "sink", "resume", "history");
+        node.ctl().expect("is resumed", "sink", "resume", "history");
 
         postgres.awaitRows(
                 "SELECT device, celsius, note FROM readings ORDER BY n",
@@ -183,7 +183,7 @@ final class PostgresSinkIT {
     void aQueueThatIsBehindTheTargetSkipsWhatThatHas() throws Exception {
         passOnAndRestore("behind", "1", "2");
         node.publish("a", "3");
-        node.ctl().expect("goes on", "sink", "resume", "history");
+        node.ctl().expect("is resumed", "sink", "resume", "history");
 
         postgres.awaitRows(
                 "SELECT encode(payload, 'escape') FROM behind ORDER BY 1", "1", "2", "3");
@@ -195,7 +195,7 @@ final class PostgresSinkIT {
         node.publish("a", "in the place of what the target has");
         node.close();
         start("", "topics=a", "postgres.table=forked");
-        node.ctl().expect("goes on", "sink", "resume", "history");
+        node.ctl().expect("is resumed", "sink", "resume", "history");
 
         postgres.awaitRows("SELECT count(*) FROM forked", "2");
     }
@@ -324,7 +324,7 @@ final class PostgresSinkIT {
         if (inBackup.length == 0) {
             node.publish("a", "after the backup");
         }
-        node.ctl().expect("goes on", "sink", "resume", "history");
+        node.ctl().expect("is resumed", "sink", "resume", "history");
         node.awaitCtl("passing +0 +[12]", "sink", "list");
         node.close();
         Files.move(folder.resolve("data"), folder.resolve("lost"));

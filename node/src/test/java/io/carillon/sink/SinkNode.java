@@ -121,7 +121,7 @@ final class SinkNode implements AutoCloseable {
         for (Object payload : payloads.toList()) {
             publish(topic, payload.toString());
         }
-        ctl().expect("goes on", "sink", "resume", sink);
+        ctl().expect("is resumed", "sink", "resume", sink);
     }
 
     /** At QoS 1; it has to be acknowledged. */

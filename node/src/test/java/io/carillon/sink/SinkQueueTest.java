@@ -76,7 +76,7 @@ final class SinkQueueTest {
     }
 
     private void resume() {
-        node.ctl().expect("goes on", "sink", "resume", "s");
+        node.ctl().expect("is resumed", "sink", "resume", "s");
     }
 
     @Test
@@ -227,7 +227,7 @@ final class SinkQueueTest {
         assertEquals(
                 ReasonCode.SUCCESS,
                 ((ClientEvent.Completed) held.poll(Server.PATIENCE).orElseThrow()).reason());
-        node.awaitCtl("passed on +20(?s).*refused when full +3", "sink", "show", "s");
+        node.awaitCtl("forwarded +20(?s).*rejected when full +3", "sink", "show", "s");
         node.publish("a/1", "late");
         assertEquals("late", service.bodies(21).getLast());
     }
@@ -241,7 +241,7 @@ final class SinkQueueTest {
         }
         resume();
 
-        node.awaitCtl("passed on +2(?s).*dropped when full +3", "sink", "show", "s");
+        node.awaitCtl("forwarded +2(?s).*dropped when full +3", "sink", "show", "s");
         assertEquals(List.of("0", "1"), service.bodies(2));
     }
 
@@ -255,7 +255,7 @@ final class SinkQueueTest {
 
         node.ctl().expect("s +not configured +2 .*session delete", "sink", "list");
         node.ctl().expect("with 2 messages", "session", "delete", "$sink/s/0", "--yes");
-        node.ctl().expect("There are none", "sink", "list");
+        node.ctl().expect("No sinks", "sink", "list");
     }
 
     @Test

@@ -195,15 +195,15 @@ final class OtherCarillonctlIT {
 
         ctl.expect("is banned", "ban", "add", "--client", "rogue", "--reason", "floods");
         ctl.expect("client +rogue .* floods", "ban", "list");
-        ctl.expect("banned no longer", "ban", "lift", "--client", "rogue");
+        ctl.expect("banned no longer|no longer banned", "ban", "lift", "--client", "rogue");
 
         ctl.expect("is drained", "node", "drain", other);
         client.awaitEnd();
         ctl.expect("Published\\.", "publish", topic, "late");
-        ctl.expect(topic + " +1 +4 B +waits +late", "queue", "list", id, "--payloads");
-        ctl.expect("takes clients again", "node", "resume", other);
+        ctl.expect(topic + " +1 +4 B +(waits|queued) +late", "queue", "list", id, "--payloads");
+        ctl.expect("(takes|accepts) clients again", "node", "resume", other);
         ctl.expect("(\\d+) of \\1 replicas in sync", "cluster", "sync");
-        ctl.expect("is deleted", "session", "delete", id, "--yes");
+        ctl.expect("is deleted|Deleted the session", "session", "delete", id, "--yes");
     }
 
     /** Messages and packets as they come, while somebody publishes. */

@@ -19,19 +19,19 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for access rules. */
-@Command(name = "acl", description = "Access rules of the nodes.")
+@Command(name = "acl", description = "Manages authorization rules (the ACL).")
 final class AclCommand {
     private static final int FAILED = 1;
 
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Has nodes read their access rules anew, for connected clients, too.")
+    @Command(description = "Reloads the ACL files. The new rules also apply to connected clients.")
     int reload(
             @Option(
                             names = "--node",
                             paramLabel = "NODE",
                             defaultValue = "",
-                            description = "Only at this node.")
+                            description = "Only on this node.")
                     String node) {
         ReloadAclResponse done =
                 stub().reloadAcl(ReloadAclRequest.newBuilder().setNode(node).build());
@@ -43,7 +43,7 @@ final class AclCommand {
             table.row(
                     each.getNode(),
                     each.getRules(),
-                    read ? Cell.good("read") : Cell.bad("still the old ones: " + each.getError()));
+                    read ? Cell.good("read") : Cell.bad("reload failed, keeping the previous rules: " + each.getError()));
         }
         ctl.out().show(done, table);
         return good ? 0 : FAILED;
@@ -51,25 +51,25 @@ final class AclCommand {
 
     @Command(
             description =
-                    "Tells whether somebody may publish or subscribe, and which rule decides.",
-            footer = "Ends with 1 if a node does not allow it.")
+                    "Checks whether a client may publish or subscribe, and shows the deciding rule.",
+            footer = "Exits with 1 if any node denies the action.")
     int check(
             @Option(
                             names = {"-u", "--user"},
                             paramLabel = "USER",
                             defaultValue = "",
-                            description = "Its user name; without it an anonymous client.")
+                            description = "User name; omit for an anonymous client.")
                     String user,
             @Option(
                             names = {"-c", "--client"},
                             paramLabel = "CLIENT",
                             defaultValue = "",
-                            description = "Its client id, for rules that are about that.")
+                            description = "Client ID, for rules that depend on it.")
                     String client,
             @Option(
                             names = {"-g", "--group"},
                             paramLabel = "GROUP",
-                            description = "A group that its token names; may be repeated.")
+                            description = "A group from the client's token; may be repeated.")
                     List<String> groups,
             @Option(
                             names = {"-q", "--qos"},
@@ -128,7 +128,7 @@ final class AclCommand {
             default ->
                     throw new Problem(
                             Problem.Kind.WRONG_ARGUMENTS,
-                            "publish or subscribe, not '" + verb + "'");
+                            "unknown action '" + verb + "'; use publish, subscribe or receive");
         };
     }
 

@@ -22,32 +22,32 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "backup",
         description = {
-            "Makes a consistent copy of a node's data while it runs, on that node's disk.",
-            "One that is to be called list or restore: carillonctl backup -- list"
+            "Creates a consistent online backup on a node's own disk.",
+            "To name a backup list or restore: carillonctl backup -- list"
         })
 final class BackupCommand implements Runnable {
     @ParentCommand Carillonctl ctl;
 
     @Parameters(
             paramLabel = "FOLDER",
-            description = "New folder below the node's storage.backupDir.")
+            description = "New directory under the node's storage.backupDir.")
     String folder;
 
     @Option(
             names = "--node",
             paramLabel = "NODE",
             defaultValue = "",
-            description = "Another node than the one that is called.")
+            description = "Target node (default: the called node).")
     String node;
 
-    @Command(description = "Lists the backups on a node's disk, the newest first.")
+    @Command(description = "Lists the backups on a node's disk, newest first.")
     void list(
             @Mixin WatchOptions look,
             @Option(
                             names = "--node",
                             paramLabel = "NODE",
                             defaultValue = "",
-                            description = "Another node than the one that is called.")
+                            description = "Target node (default: the called node).")
                     String of) {
         look.run(
                 ctl,
@@ -73,14 +73,13 @@ final class BackupCommand implements Runnable {
 
     @Command(
             description = {
-                "Gives a stopped node the data of a backup, which stays as it is. Calls no node: run it"
-                        + " on the node's host, as the node's user.",
-                "What the node had before becomes a backup, too."
+                "Restores a backup to a stopped node, leaving the backup unchanged. Works on local files:" + " run it on the node's host as the node's user.",
+                "The replaced data is kept as another backup."
             })
     void restore(
             @Parameters(
                             paramLabel = "BACKUP",
-                            description = "Its name below DIR/backups, or its path.")
+                            description = "Backup name under DIR/backups, or a path.")
                     String backup,
             @Option(
                             names = "--data-dir",
@@ -91,18 +90,16 @@ final class BackupCommand implements Runnable {
         Restoration.Done done = new Restoration(dataDir, backup).run();
         Output out = ctl.out();
         out.raw(
-                "%s has the data of %s now. Start the node.%n"
+                "Restored %s from %s. Start the node.%n"
                         .formatted(done.dataDir(), done.backup()));
         if (done.replaced() != null) {
             out.raw(
-                    "What it had before is in %s: delete that when you are content.%n"
+                    "The previous data is in %s; delete it once you have verified the restore.%n"
                             .formatted(done.replaced()));
         }
         if (done.isOfCluster()) {
             out.note(
-                    "It is the data of a node of a cluster. If another node of it lives, start this"
-                            + " one with an empty data folder instead: the others fill it. If all"
-                            + " are lost, see cluster/README.md, Backups.");
+                    "This backup is from a cluster node. If any other node survives, start this one with an" + " empty data directory instead, and its replicas will be rebuilt. If all nodes are lost, see" + " Disaster recovery in the manual.");
         }
     }
 

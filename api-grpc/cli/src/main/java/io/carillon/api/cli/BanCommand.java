@@ -26,13 +26,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for bans. */
-@Command(name = "ban", description = "Keeps clients, users and networks out.")
+@Command(name = "ban", description = "Bans client IDs, users and networks.")
 final class BanCommand {
     @ParentCommand Carillonctl ctl;
 
     /** The subject of a ban. */
     static final class Whom {
-        @Option(names = "--client", paramLabel = "ID", description = "A client id.")
+        @Option(names = "--client", paramLabel = "ID", description = "A client ID.")
         @Nullable String client;
 
         @Option(names = "--user", paramLabel = "NAME", description = "A user.")
@@ -55,7 +55,7 @@ final class BanCommand {
         }
     }
 
-    @Command(description = "Lists the bans in force.")
+    @Command(description = "Lists active bans.")
     void list(@Mixin Listing listing) {
         listing.run(
                 ctl,
@@ -76,19 +76,19 @@ final class BanCommand {
                 });
     }
 
-    @Command(description = "Bans somebody, and ends their connections.")
+    @Command(description = "Adds a ban and disconnects matching clients.")
     void add(
             @ArgGroup(multiplicity = "1") Whom whom,
             @Option(
                             names = "--for",
                             paramLabel = "TIME",
-                            description = "Such as 30m, 12h or 7d; until it is lifted if absent.")
+                            description = "Duration, such as 30m, 12h or 7d (default: permanent).")
                     @Nullable String time,
             @Option(
                             names = "--reason",
                             paramLabel = "TEXT",
                             defaultValue = "",
-                            description = "For who reads the list.")
+                            description = "Reason for the ban, shown by `ban list`.")
                     String reason) {
         Ban.Builder ban = whom.ban().setReason(reason);
         if (time != null) {
@@ -101,7 +101,7 @@ final class BanCommand {
         ctl.out().done(done, ban.getValue() + " is banned.");
     }
 
-    @Command(description = "Lifts a ban.")
+    @Command(aliases = "remove", description = "Lifts a ban.")
     void lift(@ArgGroup(multiplicity = "1") Whom whom) {
         Ban ban = whom.ban().build();
         LiftBanResponse done =
@@ -111,12 +111,12 @@ final class BanCommand {
                                         .setValue(ban.getValue())
                                         .build());
         tellMissing(done.getMissingNodesList());
-        ctl.out().done(done, ban.getValue() + " is banned no longer.");
+        ctl.out().done(done, ban.getValue() + " is no longer banned.");
     }
 
     private void tellMissing(List<String> nodes) {
         if (!nodes.isEmpty()) {
-            ctl.out().note(String.join(", ", nodes) + " will hear of it when back.");
+            ctl.out().note(String.join(", ", nodes) + " will receive the change after rejoining the cluster.");
         }
     }
 
@@ -126,7 +126,7 @@ final class BanCommand {
             return Duration.parse(upper.endsWith("D") ? "P" + upper : "PT" + upper);
         } catch (DateTimeParseException e) {
             throw new Problem(
-                    Problem.Kind.WRONG_ARGUMENTS, text + " is no time such as 30m, 12h or 7d");
+                    Problem.Kind.WRONG_ARGUMENTS, text + " is not a duration such as 30m, 12h or 7d");
         }
     }
 

@@ -12,14 +12,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
 /** Bridges to other brokers. */
-@Command(name = "bridge", description = "Bridges to other brokers.")
+@Command(name = "bridge", description = "Manages bridges to other brokers.")
 final class BridgeCommand {
     @ParentCommand Carillonctl ctl;
 
     @Command(
             description = {
-                "Lists the bridges, and why one is not connected.",
-                "What waits for the other broker: carillonctl queue list '$bridge/NAME'"
+                "Lists bridges with their connection state and last error.",
+                "To see the backlog for the remote broker: carillonctl queue list '$bridge/NAME'"
             })
     void list(@Mixin WatchOptions look) {
         look.run(
@@ -54,7 +54,7 @@ final class BridgeCommand {
                     if (table.isEmpty() && ctl.out().isForPeople()) {
                         ctl.out()
                                 .note(
-                                        "There are none; bridges.NAME in the configuration makes one.");
+                                        "No bridges. Define one with bridges.NAME in the configuration.");
                     }
                     ctl.out().show(found, table);
                 });

@@ -27,7 +27,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Operates a Carillon broker: what all commands have in common. */
 @Command(
         name = "carillonctl",
-        description = "Operates a Carillon broker. Any node answers for its whole cluster.",
+        description = "Administers a Carillon broker. Connect to any node to manage the whole cluster.",
         mixinStandardHelpOptions = true,
         versionProvider = ReleaseVersion.class,
         scope = ScopeType.INHERIT,
@@ -36,13 +36,13 @@ import picocli.CommandLine.TypeConversionException;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:refused, or failed",
-            "2:wrong arguments",
-            "3:there is no such thing",
-            "4:not logged in, or not allowed",
-            "5:no node answers",
-            "6:not done in time",
-            "7:explain: the message does not arrive"
+            "1:rejected or failed",
+            "2:invalid arguments",
+            "3:not found",
+            "4:not authenticated or not authorized",
+            "5:node unreachable",
+            "6:timed out",
+            "7:explain: the message would not be delivered"
         })
 final class Carillonctl implements AutoCloseable {
     static final int DOES_NOT_ARRIVE = 7;
@@ -52,7 +52,7 @@ final class Carillonctl implements AutoCloseable {
             paramLabel = "HOST:PORT",
             defaultValue = "",
             scope = ScopeType.INHERIT,
-            description = "Node to call; any of the cluster (127.0.0.1:9883).")
+            description = "Admin address of any node (default: 127.0.0.1:9883).")
     String address = "";
 
     @Option(
@@ -68,7 +68,7 @@ final class Carillonctl implements AutoCloseable {
             paramLabel = "FILE",
             defaultValue = "",
             scope = ScopeType.INHERIT,
-            description = "File with the token to log in with; not needed on a node's own host.")
+            description = "File containing the API token; not needed on a node's own host.")
     String tokenFile = "";
 
     @Option(
@@ -76,7 +76,7 @@ final class Carillonctl implements AutoCloseable {
             paramLabel = "FILE",
             defaultValue = "",
             scope = ScopeType.INHERIT,
-            description = "Use TLS, and trust this authority (PEM).")
+            description = "Use TLS and trust this CA certificate (PEM).")
     String ca = "";
 
     @Option(
@@ -86,7 +86,7 @@ final class Carillonctl implements AutoCloseable {
             converter = FormatName.class,
             completionCandidates = FormatName.class,
             scope = ScopeType.INHERIT,
-            description = "table, wide, json or yaml (table).")
+            description = "Output format: table (default), wide, json or yaml.")
     Format format = Format.TABLE;
 
     @Option(
@@ -94,7 +94,7 @@ final class Carillonctl implements AutoCloseable {
             paramLabel = "SECONDS",
             defaultValue = "10",
             scope = ScopeType.INHERIT,
-            description = "How long to wait for an answer (10).")
+            description = "Request timeout (default: 10).")
     int timeoutSeconds;
 
     @Spec @Nullable CommandSpec spec;
@@ -163,13 +163,13 @@ final class Carillonctl implements AutoCloseable {
             return;
         }
         if (!out().screen().terminal()) {
-            throw new Problem(what + " can't be undone: add --yes if you mean it");
+            throw new Problem(what + " cannot be undone; add --yes to confirm");
         }
-        out().raw(what + " can't be undone. Go on? [y/N] ");
+        out().raw(what + " cannot be undone. Continue? [y/N] ");
         Scanner answer = new Scanner(System.in, Charset.defaultCharset());
         if (!answer.hasNextLine()
                 || !answer.nextLine().strip().toLowerCase(Locale.ROOT).startsWith("y")) {
-            throw new Problem("nothing was done");
+            throw new Problem("cancelled; nothing was changed");
         }
     }
 
@@ -188,7 +188,7 @@ final class Carillonctl implements AutoCloseable {
         public Format convert(String name) {
             if (!NAMES.contains(name)) {
                 throw new TypeConversionException(
-                        "there is no format '" + name + "'; there are " + String.join(", ", NAMES));
+                        "unknown format '" + name + "'; use one of " + String.join(", ", NAMES));
             }
             return Format.valueOf(name.toUpperCase(Locale.ROOT));
         }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** TLS certificates. */
-@Command(name = "cert", description = "Certificates of listeners, cluster links and the admin API.")
+@Command(name = "cert", description = "Manages the TLS certificates of listeners, cluster links and the admin API.")
 final class CertCommand {
     private static final int FAILED = 1;
 
@@ -24,7 +24,7 @@ final class CertCommand {
                             names = "--node",
                             paramLabel = "NODE",
                             defaultValue = "",
-                            description = "Only at this node.")
+                            description = "Only on this node.")
                     String node) {
         ReloadCertificatesResponse done =
                 MaintenanceServiceGrpc.newBlockingStub(ctl.calls())
@@ -39,7 +39,7 @@ final class CertCommand {
                     each.getNode(),
                     each.getListener(),
                     Texts.time(each.getValidUntil()),
-                    read ? Cell.good("read") : Cell.bad("still the old one: " + each.getError()));
+                    read ? Cell.good("read") : Cell.bad("reload failed, keeping the previous certificate: " + each.getError()));
         }
         if (table.isEmpty() && ctl.out().isForPeople()) {
             ctl.out().note("No listener has a certificate.");

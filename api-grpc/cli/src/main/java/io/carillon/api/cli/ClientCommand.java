@@ -14,11 +14,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Clients and their connections. */
-@Command(name = "client", description = "Clients: connected ones, and those with a session.")
+@Command(name = "client", description = "Inspects connected and offline clients.")
 final class ClientCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Lists clients. In texts to search for, * stands for any characters.")
+    @Command(description = "Lists clients. In filters, * matches any characters.")
     void list(@Mixin Listing listing, @Mixin ClientFilter filter) {
         listing.run(
                 ctl,
@@ -29,7 +29,7 @@ final class ClientCommand {
                 });
     }
 
-    @Command(description = "Shows all about a client: connection, session, queue, subscriptions.")
+    @Command(description = "Shows a client's connection, session, queue and subscriptions.")
     void show(@Mixin WatchOptions look, @Parameters(paramLabel = "CLIENT") String clientId) {
         look.run(
                 ctl,
@@ -47,14 +47,14 @@ final class ClientCommand {
                 });
     }
 
-    @Command(description = "Ends a client's connection. Its session stays; it may connect again.")
+    @Command(description = "Disconnects a client. Its session is kept and it may reconnect.")
     void disconnect(
             @Parameters(paramLabel = "CLIENT") String clientId,
             @Option(
                             names = "--reason",
                             paramLabel = "TEXT",
                             defaultValue = "",
-                            description = "What a client of MQTT 5.0 is told.")
+                            description = "Reason String sent to an MQTT 5.0 client.")
                     String reason) {
         DisconnectClientResponse done =
                 stub().disconnectClient(

@@ -13,7 +13,7 @@ final class ClientFilter {
             arity = "0..1",
             paramLabel = "CLIENT",
             defaultValue = "",
-            description = "Client id.")
+            description = "Client ID.")
     String clientId = "";
 
     @Option(names = "--user", paramLabel = "NAME", defaultValue = "", description = "User name.")
@@ -30,26 +30,27 @@ final class ClientFilter {
             names = "--node",
             paramLabel = "NODE",
             defaultValue = "",
-            description = "Node that it is connected to.")
+            description = "Node that the client is connected to.")
     String node = "";
 
     @Option(
             names = "--subscribed",
             paramLabel = "FILTER",
             defaultValue = "",
-            description = "Topic filter that it subscribes to, as it is written.")
+            description = "One of the client's topic filters, matched literally.")
     String subscription = "";
 
     @Option(
             names = "--state",
             paramLabel = "STATE",
             defaultValue = "any",
-            description = "connected, away or any (any).")
+            description = "connected, offline (alias: away) or any (default).")
     Wanted state = Wanted.ANY;
 
     enum Wanted {
         ANY(State.ANY),
         CONNECTED(State.CONNECTED),
+        OFFLINE(State.OFFLINE),
         AWAY(State.AWAY);
 
         private final State state;
@@ -67,8 +68,7 @@ final class ClientFilter {
         if (!address.isEmpty() || !node.isEmpty() || !subscription.isEmpty()) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
-                    "--sort bytes goes with a client id, --user and --state, not with --from,"
-                            + " --node or --subscribed");
+                    "--sort bytes can be combined with a client ID, --user and --state, but not with --from," + " --node or --subscribed");
         }
         return ListLargestQueuesRequest.newBuilder()
                 .setLimit(limit)

@@ -57,11 +57,11 @@ final class ClientTables {
                 new Table(
                         "!CLIENT",
                         "STATE",
-                        "-LED BY",
+                        "-LEADER",
                         "->SHARD",
                         "-USER",
                         "-EXPIRES AFTER",
-                        "->AWAY",
+                        "->OFFLINE",
                         ">QUEUED",
                         ">BYTES",
                         "->SUBSCRIPTIONS");
@@ -95,9 +95,9 @@ final class ClientTables {
             Session session = client.getSession();
             table.add("Session", "shard " + session.getShard() + ", led by " + session.getNode())
                     .add("Expires after", expiry(session))
-                    .add("Away since", Texts.time(session.getAwaySince()));
+                    .add("Offline since", Texts.time(session.getAwaySince()));
         } else {
-            table.add("Session", "ends with the connection");
+            table.add("Session", "transient (clean session)");
         }
         Queue queue = client.getQueue();
         table.add(
@@ -127,9 +127,9 @@ final class ClientTables {
                 .add("TLS", connection.getTls())
                 .add("Certificate", connection.getCertificate())
                 .add(
-                        "Received from it",
+                        "Received",
                         traffic(connection.getMessagesIn(), connection.getBytesIn()))
-                .add("Sent to it", traffic(connection.getMessagesOut(), connection.getBytesOut()));
+                .add("Sent", traffic(connection.getMessagesOut(), connection.getBytesOut()));
         if (connection.getPausedCount() > 0) {
             table.add("Paused", Cell.notable(String.join("; ", connection.getPausedList())));
         }
@@ -143,7 +143,7 @@ final class ClientTables {
         if (client.getInternal()) {
             return Cell.good("internal");
         }
-        return client.hasConnection() ? Cell.good("connected") : Cell.notable("away");
+        return client.hasConnection() ? Cell.good("connected") : Cell.notable("offline");
     }
 
     private static String user(Client client) {

@@ -17,11 +17,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
 /** The cluster as a whole. */
-@Command(name = "cluster", description = "The cluster as a whole.")
+@Command(name = "cluster", description = "Shows cluster health and replication progress.")
 final class ClusterCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Shows the nodes, and whether the cluster can work.")
+    @Command(description = "Shows the nodes and whether the cluster has quorum.")
     void status(@Mixin WatchOptions look) {
         look.run(
                 ctl,
@@ -33,15 +33,15 @@ final class ClusterCommand {
                                     .add("Nodes", cluster.getSize() == 0 ? "" : cluster.getSize());
                     if (cluster.getSize() > 1) {
                         head.add(
-                                "Majority",
+                                "Quorum",
                                 cluster.getHasMajority()
-                                        ? Cell.good("in reach")
-                                        : Cell.bad("not in reach: it serves nobody"));
+                                        ? Cell.good("available")
+                                        : Cell.bad("lost: the cluster cannot serve clients"));
                     }
                     cluster.getNodesList().stream()
                             .filter(Node::getSelf)
                             .flatMap(node -> node.getDifferingSettingsList().stream())
-                            .forEach(each -> head.add("Not the same", Cell.bad(each)));
+                            .forEach(each -> head.add("Config mismatch", Cell.bad(each)));
                     ctl.out().show(cluster, head, NodeTables.list(cluster.getNodesList()));
                 });
     }

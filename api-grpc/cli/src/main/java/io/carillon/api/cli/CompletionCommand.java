@@ -9,7 +9,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "completion",
         description = {
-            "Writes a script that completes commands in a shell:",
+            "Prints a shell completion script:",
             "  source <(carillonctl completion bash)",
             "  source <(carillonctl completion zsh)"
         })

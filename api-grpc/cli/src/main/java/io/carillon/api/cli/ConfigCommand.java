@@ -9,17 +9,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands that show the configuration of nodes. */
-@Command(name = "config", description = "Configuration of the nodes.")
+@Command(name = "config", description = "Inspects node configuration.")
 final class ConfigCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Shows the configuration that is in force at a node, secrets masked.")
+    @Command(description = "Shows a node's effective configuration with secrets masked.")
     void show(
             @Option(
                             names = "--node",
                             paramLabel = "NODE",
                             defaultValue = "",
-                            description = "Another node than the one that is called.")
+                            description = "Target node (default: the called node).")
                     String node) {
         Configuration configuration =
                 MaintenanceServiceGrpc.newBlockingStub(ctl.calls())

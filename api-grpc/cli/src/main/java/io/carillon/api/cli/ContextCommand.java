@@ -10,11 +10,11 @@ import picocli.CommandLine.ParentCommand;
 /** The clusters that the user knows. */
 @Command(
         name = "context",
-        description = "Clusters by names, with how to reach them: ~/.config/carillon/config.yaml.")
+        description = "Manages named connection settings in ~/.config/carillon/config.yaml.")
 final class ContextCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Lists the contexts; the current one has a *.")
+    @Command(description = "Lists contexts; * marks the current one.")
     void list() {
         Contexts contexts = Contexts.read(ctl.environment());
         Table table = new Table("", "!CONTEXT", "!ADDRESS", "TLS", "!TOKEN FILE");
@@ -30,38 +30,37 @@ final class ContextCommand {
         if (table.isEmpty()) {
             ctl.out()
                     .note(
-                            "There is none. Make one: carillonctl context set NAME --address HOST:PORT");
+                            "No contexts. Create one: carillonctl context set NAME --address HOST:PORT");
         } else {
             table.lines(ctl.out().screen(), false)
                     .forEach(line -> ctl.out().raw(line + System.lineSeparator()));
         }
     }
 
-    @Command(description = "Makes a context the current one.")
+    @Command(description = "Switches to a context.")
     void use(@Parameters(paramLabel = "NAME") String name) {
         Contexts.read(ctl.environment()).using(name).write();
-        ctl.out().note("Now commands go to " + name + ".");
+        ctl.out().note("Switched to context " + name + ".");
     }
 
     @Command(
             description =
-                    "Adds a context or changes it, by --address, --token-file and --ca as well as"
-                            + " these:")
+                    "Creates or updates a context from --address, --token-file, --ca and these options:")
     void set(
             @Parameters(paramLabel = "NAME") String name,
             @Option(
                             names = "--certificate",
                             paramLabel = "FILE",
                             defaultValue = "",
-                            description = "Certificate to log in with (PEM).")
+                            description = "Client certificate for mutual TLS (PEM).")
                     String certificate,
             @Option(
                             names = "--key",
                             paramLabel = "FILE",
                             defaultValue = "",
-                            description = "Its private key (PEM, PKCS#8).")
+                            description = "Private key of the client certificate (PEM, PKCS#8).")
                     String key,
-            @Option(names = "--tls", description = "Use TLS, and trust what this system trusts.")
+            @Option(names = "--tls", description = "Use TLS with the system trust store.")
                     boolean tls) {
         Contexts contexts =
                 Contexts.read(ctl.environment())
@@ -70,9 +69,9 @@ final class ContextCommand {
         ctl.out().note("Saved in " + contexts.file() + ".");
     }
 
-    @Command(description = "Forgets a context.")
+    @Command(description = "Deletes a context.")
     void delete(@Parameters(paramLabel = "NAME") String name) {
         Contexts.read(ctl.environment()).without(name).write();
-        ctl.out().note("Context " + name + " is forgotten.");
+        ctl.out().note("Deleted context " + name + ".");
     }
 }

@@ -25,7 +25,7 @@ final class DeadLetterCommand {
     void list(
             @Mixin Listing listing,
             @Parameters(paramLabel = "SINK") String name,
-            @Option(names = "--payloads", description = "Show payloads; needs the role admin.")
+            @Option(names = "--payloads", description = "Show payloads; requires the admin role.")
                     boolean payloads) {
         ListDeadLettersRequest request =
                 ListDeadLettersRequest.newBuilder().setName(name).setPayloads(payloads).build();
@@ -71,7 +71,7 @@ final class DeadLetterCommand {
                             arity = "0..1",
                             paramLabel = "ID",
                             defaultValue = "",
-                            description = "One dead letter (all).")
+                            description = "ID of one dead letter (default: all).")
                     String id) {
         change(name, id, sink.stub()::replayDeadLetters, "Replayed");
     }
@@ -83,7 +83,7 @@ final class DeadLetterCommand {
                             arity = "0..1",
                             paramLabel = "ID",
                             defaultValue = "",
-                            description = "One dead letter (all).")
+                            description = "ID of one dead letter (default: all).")
                     String id,
             @Option(names = "--yes", description = "Don't ask.") boolean yes) {
         sink.ctl.confirm(

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParentCommand;
 /** Explains why a message does or does not arrive. */
 @Command(
         name = "explain",
-        description = "Tells why a message of a topic does, or does not, get to a client.")
+        description = "Explains whether a message on a topic would reach a client, and why.")
 final class ExplainCommand implements Callable<Integer> {
     @ParentCommand Carillonctl ctl;
 
@@ -26,21 +26,21 @@ final class ExplainCommand implements Callable<Integer> {
             names = {"-c", "--client"},
             required = true,
             paramLabel = "CLIENT",
-            description = "Who should get it.")
+            description = "Client ID of the subscriber.")
     String client;
 
     @Option(
             names = {"-t", "--topic"},
             required = true,
             paramLabel = "TOPIC",
-            description = "Its topic.")
+            description = "Message topic.")
     String topic;
 
     @Option(
             names = {"-p", "--from"},
             paramLabel = "CLIENT",
             defaultValue = "",
-            description = "Who publishes it.")
+            description = "Client ID of the publisher.")
     String publisher;
 
     @Option(
@@ -54,13 +54,13 @@ final class ExplainCommand implements Callable<Integer> {
             names = "--bytes",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Size of its payload.")
+            description = "Payload size.")
     long bytes;
 
     @Option(
             names = "--expiry",
             paramLabel = "SECONDS",
-            description = "How long it may wait; for ever if absent.")
+            description = "Message Expiry Interval (default: no expiry).")
     @Nullable Long expirySeconds;
 
     @Override
@@ -110,7 +110,7 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private static Table recent(Explanation explanation) {
-        Table table = new Table("LATELY", "OUTCOME", ">QOS", "NODE", "!WHY");
+        Table table = new Table("RECENT", "OUTCOME", ">QOS", "NODE", "!WHY");
         for (Decision decision : explanation.getRecentList()) {
             table.row(
                     Texts.time(decision.getTime()),

@@ -60,7 +60,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
                 };
             }
             default -> {
-                err.println("carillonctl: an error of this program; please report it");
+                err.println("carillonctl: internal error; please report it");
                 error.printStackTrace(err);
                 yield FAILED;
             }
@@ -79,9 +79,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
         if (unreached && !fromNode) {
             Target target = root.target();
             err.println(
-                    "carillonctl: no node answers at "
-                            + target.address()
-                            + ": "
+                    "carillonctl: cannot reach a node at " + target.address() + ": "
                             + cause(status, said));
             err.println(Unanswered.nextStep(target, error));
             return NO_NODE;
@@ -93,8 +91,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
             case UNAVAILABLE -> NO_NODE;
             case UNAUTHENTICATED -> {
                 err.println(
-                        "Log in with --token-file FILE, CARILLONCTL_TOKEN, or a context that has one:"
-                                + " carillonctl context set NAME --token-file FILE");
+                        "Authenticate with --token-file FILE, CARILLONCTL_TOKEN, or a context: carillonctl context" + " set NAME --token-file FILE");
                 yield NOT_ALLOWED;
             }
             case PERMISSION_DENIED -> NOT_ALLOWED;
@@ -103,7 +100,7 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
                 yield TOO_LATE;
             }
             case UNIMPLEMENTED -> {
-                err.println("The node is of another release than this program");
+                err.println("The node does not support this call; use the carillonctl of the node's release");
                 yield FAILED;
             }
             default -> FAILED;

@@ -25,7 +25,7 @@ import picocli.CommandLine.ParentCommand;
 /** Commands that bring over what another broker has. */
 @Command(
         name = "import",
-        description = "Brings over the configuration, users and state of another broker.")
+        description = "Migrates configuration, users and state from another broker.")
 final class ImportCommand {
     private static final int NAMES_SHOWN = 3;
     private static final int ACCESS_NAMES_SHOWN = 8;
@@ -36,19 +36,19 @@ final class ImportCommand {
     static final class Steps {
         @Option(
                 names = "--dry-run",
-                description = "Say what will and won't come over; change nothing.")
+                description = "Report what would be imported without changing anything.")
         boolean dryRun;
 
         @Option(
                 names = "--out",
                 paramLabel = "DIR",
-                description = "Write configuration, users and access rules into this folder.")
+                description = "Write the configuration, users and ACL to this directory.")
         @Nullable Path out;
 
         @Option(
                 names = "--no-state",
                 description =
-                        "Call no broker: leave sessions, retained messages and bans for later.")
+                        "Do not contact a broker: skip sessions, retained messages and bans.")
         boolean noState;
 
         @Option(
@@ -60,17 +60,17 @@ final class ImportCommand {
         Set<String> ignored = new HashSet<>();
     }
 
-    @Command(description = "Reads mosquitto.conf, the files that it names, and mosquitto.db.")
+    @Command(description = "Imports mosquitto.conf, the files that it references, and mosquitto.db.")
     void mosquitto(
             @Parameters(
                             paramLabel = "DIR",
-                            description = "Folder with mosquitto.conf or mosquitto.db.")
+                            description = "Directory containing mosquitto.conf or mosquitto.db.")
                     Path folder,
             @Option(
                             names = "--skip-client",
                             paramLabel = "ID",
                             description =
-                                    "Leave out this session, such as that of a bridge; may be repeated.")
+                                    "Skip this session, such as a bridge's; may be repeated.")
                     @Nullable List<String> skipped,
             @Option(
                             names = "--mosquitto-version",
@@ -86,7 +86,7 @@ final class ImportCommand {
                 steps);
     }
 
-    @Command(description = "Reads what 'emqx ctl data export' has written.")
+    @Command(description = "Imports the output of 'emqx ctl data export'.")
     void emqx(
             @Parameters(
                             paramLabel = "FILE",
@@ -125,7 +125,7 @@ final class ImportCommand {
         }
         ctl.out().show(report, table);
         if (steps.dryRun) {
-            ctl.out().note("A dry run: nothing was changed.");
+            ctl.out().note("Dry run: nothing was changed.");
         }
         if (refused) {
             String options =
@@ -141,7 +141,7 @@ final class ImportCommand {
         }
         if (plan.findings().refusals() > 0) {
             throw new Problem(
-                    "some of it is refused: mend the causes above, and run the command again");
+                    "some items were refused; fix the causes above and run the command again");
         }
     }
 

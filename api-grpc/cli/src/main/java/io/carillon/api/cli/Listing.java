@@ -19,7 +19,7 @@ final class Listing extends WatchOptions {
             names = {"-n", "--limit"},
             defaultValue = "100",
             paramLabel = "N",
-            description = "The most that is listed; 0 for all (100).")
+            description = "Maximum number of rows; 0 for all (default: 100).")
     int limit;
 
     /** Reads a page. */
@@ -63,18 +63,18 @@ final class Listing extends WatchOptions {
 
     private void tellWhatIsMissing(Carillonctl ctl, Message answer, String token) {
         if (!token.isEmpty() && ctl.out().isForPeople()) {
-            ctl.out().note("There are more than these " + limit + ": --limit 0 lists all.");
+            ctl.out().note("Showing the first " + limit + "; --limit 0 lists all.");
         }
         missing(
                 ctl,
                 answer,
                 "missing_nodes",
-                "These nodes do not answer, and what they have is missing: ");
+                "The result is incomplete because these nodes are unreachable: ");
         missing(
                 ctl,
                 answer,
                 "missing_shards",
-                "No node leads these shards now, and what is in them is missing: ");
+                "The result is incomplete because these shards have no leader: ");
     }
 
     private static void missing(Carillonctl ctl, Message answer, String name, String sentence) {

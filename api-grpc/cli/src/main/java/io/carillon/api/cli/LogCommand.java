@@ -15,17 +15,17 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for the log levels of nodes. */
-@Command(name = "log", description = "Log levels of the nodes.")
+@Command(name = "log", description = "Shows and changes log levels.")
 final class LogCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Lists the levels that are set.")
+    @Command(description = "Lists the root log level and all overrides.")
     void list(
             @Option(
                             names = "--node",
                             paramLabel = "NODE",
                             defaultValue = "",
-                            description = "Another node than the one that is called.")
+                            description = "Target node (default: the called node).")
                     String node) {
         ListLogLevelsResponse levels =
                 stub().listLogLevels(ListLogLevelsRequest.newBuilder().setNode(node).build());
@@ -34,7 +34,7 @@ final class LogCommand {
         ctl.out().show(levels, table);
     }
 
-    @Command(description = "Sets a level, until the nodes' next start.")
+    @Command(description = "Sets a log level until the node restarts.")
     void set(
             @Parameters(
                             index = "0",
@@ -50,7 +50,7 @@ final class LogCommand {
                             names = "--node",
                             paramLabel = "NODE",
                             defaultValue = "",
-                            description = "Only at this node.")
+                            description = "Only on this node.")
                     String node) {
         String name = level.equalsIgnoreCase("default") ? "" : level.toUpperCase(Locale.ROOT);
         SetLogLevelResponse done =
@@ -66,11 +66,7 @@ final class LogCommand {
                 .done(
                         done,
                         logger
-                                + " is at "
-                                + level
-                                + " on "
-                                + String.join(", ", done.getNodesList())
-                                + ".");
+                                + " is set to " + level + " on " + String.join(", ", done.getNodesList()) + ".");
     }
 
     private MaintenanceServiceBlockingStub stub() {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** A message to be published. It carries an argument, a file, or what comes in through a pipe. */
 final class NewMessage {
-    @Parameters(index = "0", paramLabel = "TOPIC", description = "Its topic.")
+    @Parameters(index = "0", paramLabel = "TOPIC", description = "Message topic.")
     String topic;
 
     @Option(
@@ -26,10 +26,10 @@ final class NewMessage {
             index = "1",
             arity = "0..1",
             paramLabel = "PAYLOAD",
-            description = "Text; without it, and without --file, what comes from standard input.")
+            description = "Payload text (default: --file, or standard input).")
     @Nullable String text;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "File that is the payload.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Read the payload from this file.")
     @Nullable Path file;
 
     PublishRequest.Builder request() {
@@ -45,7 +45,7 @@ final class NewMessage {
                     ? ByteString.copyFrom(Files.readAllBytes(file))
                     : ByteString.readFrom(System.in);
         } catch (IOException e) {
-            throw new Problem("the payload can't be read: " + e);
+            throw new Problem("cannot read the payload: " + e);
         }
     }
 }

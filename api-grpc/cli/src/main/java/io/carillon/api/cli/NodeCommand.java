@@ -22,11 +22,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** The nodes of the cluster. */
-@Command(name = "node", description = "Nodes: look at them, take them out and back in.")
+@Command(name = "node", description = "Inspects, drains and decommissions nodes.")
 final class NodeCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Lists the nodes. The one that answers has a *.")
+    @Command(description = "Lists nodes; * marks the called node.")
     void list(@Mixin WatchOptions look) {
         look.run(
                 ctl,
@@ -36,7 +36,7 @@ final class NodeCommand {
                 });
     }
 
-    @Command(description = "Shows all about a node.")
+    @Command(description = "Shows a node's details.")
     void show(@Mixin WatchOptions look, @Parameters(paramLabel = "NODE") String name) {
         look.run(
                 ctl,
@@ -48,9 +48,8 @@ final class NodeCommand {
 
     @Command(
             description = {
-                "Hands on what a node leads and sends its clients to others, so that it can be"
-                        + " stopped without anybody waiting.",
-                "It takes no new clients until it is resumed or started again."
+                "Moves a node's shard leadership and clients to other nodes, so that it can stop without downtime.",
+                "The node rejects new connections until it is resumed or restarted."
             })
     void drain(
             @Parameters(paramLabel = "NODE") String name,
@@ -58,7 +57,7 @@ final class NodeCommand {
                             names = "--pace",
                             paramLabel = "N",
                             defaultValue = "1000",
-                            description = "How many clients are sent away in a second (1000).")
+                            description = "Clients to disconnect per second (default: 1000).")
                     int clientsPerSecond) {
         DrainNodeRequest request =
                 DrainNodeRequest.newBuilder()
@@ -83,7 +82,7 @@ final class NodeCommand {
             }
         }
         if (out.isForPeople()) {
-            out.note("Node " + name + " is drained. Back in: carillonctl node resume " + name);
+            out.note("Node " + name + " is drained. To undo: carillonctl node resume " + name);
         }
     }
 
@@ -92,15 +91,15 @@ final class NodeCommand {
         ctl.out()
                 .done(
                         stub().resumeNode(ResumeNodeRequest.newBuilder().setNode(name).build()),
-                        "Node " + name + " takes clients again.");
+                        "Node " + name + " accepts clients again.");
     }
 
     @Command(
-            description =
-                    "Has a node give up its replicas for good, so that the cluster can be smaller.")
+            aliases = "decommission", description =
+                    "Decommissions a node for scale-in by moving its replicas to other nodes.")
     void retire(
             @Parameters(paramLabel = "NODE") String name,
-            @Option(names = "--undo", description = "Keep the node, if it has not left yet.")
+            @Option(names = "--undo", description = "Cancel the decommissioning if the node has not left yet.")
                     boolean undo) {
         ctl.out()
                 .done(
@@ -110,17 +109,13 @@ final class NodeCommand {
                                                 .setUndo(undo)
                                                 .build()),
                         undo
-                                ? "Node " + name + " stays."
-                                : "Node "
-                                        + name
-                                        + " gives up its replicas. It can be stopped when it holds"
-                                        + " none: carillonctl node list --watch");
+                                ? "Node " + name + " stays in the cluster."
+                                : "Decommissioning node " + name + ". Stop it once it holds no replicas: carillonctl node list --watch");
     }
 
     @Command(
             description =
-                    "Tells the cluster that a node will never come back: what it had is copied anew"
-                            + " from others.")
+                    "Declares a node permanently lost, so that its replicas are rebuilt on other nodes.")
     void remove(
             @Parameters(paramLabel = "NODE") String name,
             @Option(names = "--yes", description = "Don't ask.") boolean yes) {
@@ -128,9 +123,7 @@ final class NodeCommand {
         ctl.out()
                 .done(
                         stub().removeNode(RemoveNodeRequest.newBuilder().setNode(name).build()),
-                        "Node "
-                                + name
-                                + " is removed. Wait for its replicas: carillonctl cluster sync");
+                        "Node " + name + " is removed. Wait for its replicas to be rebuilt: carillonctl cluster sync");
     }
 
     private Node find(String name) {
@@ -143,7 +136,7 @@ final class NodeCommand {
                         () ->
                                 Status.NOT_FOUND
                                         .withDescription(
-                                                "there is no node " + name + "; there are " + names)
+                                                "unknown node " + name + "; known nodes: " + names)
                                         .asRuntimeException());
     }
 

@@ -56,7 +56,7 @@ final class NodeTables {
                 .add("Started", Texts.time(node.getStarted()))
                 .add("Listeners", listeners(node, ", "))
                 .add("Connections", node.getConnections())
-                .add("Sessions", node.getSessions() + " durable ones of the shards that it leads")
+                .add("Sessions", node.getSessions() + " durable, in the shards that it leads")
                 .add("Shards", node.getShardsLed() + " led, " + node.getShardsHeld() + " held")
                 .add("Messages", node.getMessagesIn() + " in, " + node.getMessagesOut() + " out")
                 .add(
@@ -68,9 +68,7 @@ final class NodeTables {
                 .add(
                         "CPU time",
                         Texts.duration(node.getCpuTime())
-                                + " on "
-                                + node.getProcessors()
-                                + " processors");
+                                + " on " + node.getProcessors() + " cores");
     }
 
     private static Cell state(Node node) {

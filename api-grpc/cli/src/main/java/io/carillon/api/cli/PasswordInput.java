@@ -25,16 +25,16 @@ final class PasswordInput {
         ByteString password = terminal.isPresent() ? ask(terminal.get(), user) : line(System.in);
         if (password.isEmpty()) {
             throw new Problem(
-                    "no password: type it when asked, or give it as a line of standard input");
+                    "no password given; enter it at the prompt or pass it on standard input");
         }
         return password;
     }
 
     private static ByteString ask(Console console, String user) {
-        char[] first = typed(console, "Password of " + user + ": ");
-        char[] again = typed(console, "Once more: ");
+        char[] first = typed(console, "Password for " + user + ": ");
+        char[] again = typed(console, "Confirm password: ");
         if (!Arrays.equals(first, again)) {
-            throw new Problem("these are two different passwords; nothing was done");
+            throw new Problem("the passwords do not match; nothing was changed");
         }
         return ByteString.copyFromUtf8(new String(first));
     }
@@ -51,12 +51,12 @@ final class PasswordInput {
                 line.write(next);
             }
         } catch (IOException e) {
-            throw new Problem("standard input can't be read: " + e.getMessage());
+            throw new Problem("cannot read standard input: " + e.getMessage());
         }
         try {
             return ByteString.copyFrom(TextFile.secretLine(line.toByteArray()));
         } catch (CharacterCodingException e) {
-            throw new Problem("what comes from standard input " + e.getMessage());
+            throw new Problem("standard input " + e.getMessage());
         }
     }
 }

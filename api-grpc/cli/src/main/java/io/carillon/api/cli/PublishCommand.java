@@ -14,7 +14,7 @@ import picocli.CommandLine.ParentCommand;
 /** Publishes without an MQTT client. */
 @Command(
         name = "publish",
-        description = "Publishes a message; done once it is stored for all durable sessions.")
+        description = "Publishes a message and waits until it is stored for all durable sessions.")
 final class PublishCommand implements Runnable {
     @ParentCommand Carillonctl ctl;
 
@@ -22,21 +22,21 @@ final class PublishCommand implements Runnable {
 
     @Option(
             names = {"-r", "--retain"},
-            description = "Keep it for later subscribers.")
+            description = "Set the retain flag.")
     boolean retain;
 
     @Option(
             names = "--expiry",
             paramLabel = "SECONDS",
             defaultValue = "0",
-            description = "Drop it if it waits for longer.")
+            description = "Message Expiry Interval.")
     long expirySeconds;
 
     @Option(
             names = "--content-type",
             paramLabel = "TYPE",
             defaultValue = "",
-            description = "Such as application/json.")
+            description = "Content type, such as application/json.")
     String contentType;
 
     @Option(names = "--property", paramLabel = "NAME=VALUE", description = "User property.")
@@ -58,6 +58,6 @@ final class PublishCommand implements Runnable {
         ctl.out()
                 .done(
                         done,
-                        done.getMatched() ? "Published." : "Published; nobody subscribes to it.");
+                        done.getMatched() ? "Published." : "Published; no matching subscribers.");
     }
 }

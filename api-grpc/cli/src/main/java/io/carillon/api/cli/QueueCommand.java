@@ -18,15 +18,15 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for the queue of a client. */
-@Command(name = "queue", description = "Queues: what waits for a client with a durable session.")
+@Command(name = "queue", description = "Inspects and purges the message queues of durable sessions.")
 final class QueueCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Lists what waits for a client, oldest first.")
+    @Command(description = "Lists a client's queued messages, oldest first.")
     void list(
             @Mixin Listing listing,
             @Parameters(paramLabel = "CLIENT") String clientId,
-            @Option(names = "--payloads", description = "Show payloads; needs the role admin.")
+            @Option(names = "--payloads", description = "Show payloads; requires the admin role.")
                     boolean payloads) {
         listing.run(
                 ctl,
@@ -43,23 +43,23 @@ final class QueueCommand {
                 });
     }
 
-    @Command(description = "Drops what waits for a client and was not sent yet.")
+    @Command(description = "Deletes a client's queued messages, except those in flight.")
     void purge(
             @Parameters(paramLabel = "CLIENT") String clientId,
             @Option(names = "--yes", description = "Don't ask.") boolean yes) {
-        ctl.confirm(yes, "Dropping what waits for " + clientId);
+        ctl.confirm(yes, "Purging the queue of " + clientId);
         PurgeQueueResponse done =
                 stub().purgeQueue(PurgeQueueRequest.newBuilder().setClientId(clientId).build());
         ctl.out()
                 .done(
                         done,
-                        done.getDroppedMessages() + " messages for " + clientId + " are dropped.");
+                        done.getDroppedMessages() + " queued messages for " + clientId + " were dropped.");
     }
 
     private static Table table(ListQueueResponse found, boolean payloads) {
         Table table =
                 new Table(
-                        ">PLACE",
+                        ">POSITION",
                         "!TOPIC",
                         ">QOS",
                         ">SIZE",
@@ -74,7 +74,7 @@ final class QueueCommand {
                     queued.hasMessage() ? message.getTopic() : "(received, not released)",
                     message.getQos(),
                     Texts.bytes(message.getPayloadBytes()),
-                    queued.getInFlight() ? Cell.notable("in flight") : "waits",
+                    queued.getInFlight() ? Cell.notable("in flight") : "queued",
                     Texts.time(message.getExpires()),
                     message.getContentType(),
                     Texts.payload(message.getPayload()));

@@ -7,6 +7,6 @@ final class ReleaseVersion implements IVersionProvider {
     @Override
     public String[] getVersion() {
         String version = ReleaseVersion.class.getPackage().getImplementationVersion();
-        return new String[] {"carillonctl " + (version == null ? "(not from a release)" : version)};
+        return new String[] {"carillonctl " + (version == null ? "(development build)" : version)};
     }
 }

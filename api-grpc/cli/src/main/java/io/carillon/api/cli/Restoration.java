@@ -67,12 +67,12 @@ final class Restoration {
      */
     Done run() {
         if (!Files.exists(backup.resolve(STORE).resolve("CURRENT"))) {
-            throw new Problem(Problem.Kind.NOT_FOUND, "there is no backup in " + backup + known());
+            throw new Problem(Problem.Kind.NOT_FOUND, "no backup found in " + backup + known());
         }
         if (backup.equals(dataDir)) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
-                    backup + " is the data folder itself: name another --data-dir");
+                    backup + " is the data directory itself; specify a different --data-dir");
         }
         Path store = dataDir.resolve(STORE);
         try (FileChannel _ = lock(dataDir);
@@ -90,11 +90,7 @@ final class Restoration {
         } catch (IOException e) {
             throw new Problem(
                     backup
-                            + " can't be restored to "
-                            + dataDir
-                            + ": "
-                            + e
-                            + "; see that the disk has room, and run this as the node's user");
+                            + " cannot be restored to " + dataDir + ": " + e + "; check free disk space and run this as the node's user");
         }
     }
 
@@ -105,9 +101,9 @@ final class Restoration {
                             .map(each -> each.getFileName().toString())
                             .sorted()
                             .toList();
-            return names.isEmpty() ? "" : "; there are " + String.join(", ", names);
+            return names.isEmpty() ? "" : "; available backups: " + String.join(", ", names);
         } catch (IOException | UncheckedIOException e) {
-            return "; give its path, or the node's --data-dir";
+            return "; specify its path or the node's --data-dir";
         }
     }
 
@@ -142,7 +138,7 @@ final class Restoration {
     private void write(Path directory, Properties note) throws IOException {
         Path file = directory.resolve(NOTE);
         try (var text = Files.newBufferedWriter(file)) {
-            note.store(text, "A copy of a node's data; see node/BACKUP.md");
+            note.store(text, "Carillon backup; restore it with carillonctl backup restore");
         }
         give(file);
     }

@@ -26,23 +26,23 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Retained messages. */
-@Command(name = "retained", description = "Retained messages: the last one of each topic.")
+@Command(name = "retained", description = "Manages retained messages.")
 final class RetainedCommand {
     @ParentCommand Carillonctl ctl;
 
     @Command(
             description =
-                    "Lists retained messages by a topic filter. --sort bytes finds the largest.")
+                    "Lists retained messages that match a topic filter. --sort bytes finds the largest.")
     void list(
             @Mixin Listing listing,
             @Parameters(arity = "0..1", paramLabel = "FILTER", defaultValue = "#") String filter,
-            @Option(names = "--payloads", description = "Show payloads; needs the role admin.")
+            @Option(names = "--payloads", description = "Show payloads; requires the admin role.")
                     boolean payloads,
             @Mixin SortOrder order) {
         if (order.isBySize() && payloads) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
-                    "--sort bytes shows no payloads; carillonctl retained get TOPIC");
+                    "--sort bytes cannot show payloads; use carillonctl retained get TOPIC");
         }
         listing.run(
                 ctl,
@@ -57,12 +57,12 @@ final class RetainedCommand {
                 });
     }
 
-    @Command(description = "Writes the payload of a topic's retained message as it is.")
+    @Command(description = "Prints the raw payload of a topic's retained message.")
     void get(@Parameters(paramLabel = "TOPIC") String topic) {
         ListRetainedResponse found = stub().listRetained(request(topic, true));
         if (found.getMessagesCount() == 0) {
             throw Status.NOT_FOUND
-                    .withDescription("nothing is retained for " + topic)
+                    .withDescription("no retained message for " + topic)
                     .asRuntimeException();
         }
         Message message = found.getMessages(0);
@@ -74,22 +74,22 @@ final class RetainedCommand {
         }
     }
 
-    @Command(description = "Retains a message, in place of the one that the topic has.")
+    @Command(description = "Sets or replaces a topic's retained message.")
     void set(@Mixin NewMessage message) {
         PublishRequest request = message.request().setRetain(true).build();
         if (request.getPayload().isEmpty()) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
-                    "an empty message can't be retained; carillonctl retained delete");
+                    "an empty message cannot be retained; use carillonctl retained delete");
         }
         ctl.out().done(stub().publish(request), "Retained for " + request.getTopic() + ".");
     }
 
-    @Command(description = "Deletes the retained message of a topic; its subscribers are told.")
+    @Command(description = "Deletes a topic's retained message. Subscribers receive an empty message.")
     void delete(@Parameters(paramLabel = "TOPIC") String topic) {
         PublishRequest request =
                 PublishRequest.newBuilder().setTopic(topic).setQos(1).setRetain(true).build();
-        ctl.out().done(stub().publish(request), "Nothing is retained for " + topic + " any more.");
+        ctl.out().done(stub().publish(request), "Deleted the retained message for " + topic + ".");
     }
 
     @Command(description = "Deletes all retained messages that a filter matches.")
@@ -109,10 +109,10 @@ final class RetainedCommand {
                 }
             }
         }
-        ctl.out().done(last, last.getDeleted() + " retained messages are deleted.");
+        ctl.out().done(last, last.getDeleted() + " retained messages were deleted.");
     }
 
-    @Command(description = "Sums up retained messages by the first levels of their topics.")
+    @Command(description = "Shows the count and size of retained messages per topic prefix.")
     void size(
             @Mixin WatchOptions look,
             @Parameters(arity = "0..1", paramLabel = "FILTER", defaultValue = "#") String filter,
@@ -120,7 +120,7 @@ final class RetainedCommand {
                             names = "--levels",
                             paramLabel = "N",
                             defaultValue = "1",
-                            description = "Levels of topics that are told apart (1).")
+                            description = "Topic levels per prefix (default: 1).")
                     int levels) {
         look.run(
                 ctl,

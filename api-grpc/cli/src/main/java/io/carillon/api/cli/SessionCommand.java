@@ -17,13 +17,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for durable sessions. */
-@Command(name = "session", description = "Durable sessions: what outlives a client's connection.")
+@Command(name = "session", description = "Manages durable (persistent) sessions.")
 final class SessionCommand {
     @ParentCommand Carillonctl ctl;
 
     @Command(
             description =
-                    "Lists durable sessions. --sort bytes finds those whose queues fill the disk.")
+                    "Lists durable sessions. --sort bytes finds the largest queues.")
     void list(@Mixin Listing listing, @Mixin ClientFilter filter, @Mixin SortOrder order) {
         listing.run(
                 ctl,
@@ -62,7 +62,7 @@ final class SessionCommand {
                 });
     }
 
-    @Command(description = "Ends a client's connection and its session with all that waits in it.")
+    @Command(description = "Disconnects a client and deletes its session and queued messages.")
     void delete(
             @Parameters(paramLabel = "CLIENT") String clientId,
             @Option(names = "--yes", description = "Don't ask.") boolean yes) {
@@ -73,14 +73,13 @@ final class SessionCommand {
         ctl.out()
                 .done(
                         done,
-                        "The session of %s is deleted, with %d messages."
+                        "Deleted the session of %s with %d messages."
                                 .formatted(clientId, done.getDroppedMessages()));
     }
 
     @Command(
-            description =
-                    "Gives a session to another user: the client id is that user's from now on. Ends the"
-                            + " client's connection.")
+            aliases = "transfer", description =
+                    "Transfers a session and its client ID to another user, and disconnects the client.")
     void give(
             @Parameters(paramLabel = "CLIENT") String clientId,
             @Parameters(paramLabel = "USER") String userName) {
@@ -90,7 +89,7 @@ final class SessionCommand {
                                         .setClientId(clientId)
                                         .setUserName(userName)
                                         .build());
-        ctl.out().done(done, "The session of %s is %s's.".formatted(clientId, userName));
+        ctl.out().done(done, "Transferred the session of %s to user %s.".formatted(clientId, userName));
     }
 
     private ClientServiceBlockingStub stub() {

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParentCommand;
 /** The parts that sessions and retained messages are in. */
 @Command(
         name = "shard",
-        description = "Shards: the parts that sessions and retained messages are in.")
+        description = "Manages shards, the partitions that store sessions and retained messages.")
 final class ShardCommand {
     @ParentCommand Carillonctl ctl;
 
@@ -31,7 +31,7 @@ final class ShardCommand {
                             names = "--node",
                             paramLabel = "NODE",
                             defaultValue = "",
-                            description = "Only those of which this node has a replica.")
+                            description = "Only shards with a replica on this node.")
                     String node) {
         look.run(
                 ctl,
@@ -42,7 +42,7 @@ final class ShardCommand {
                 });
     }
 
-    @Command(description = "Moves the leadership of a shard to a node that has it in sync.")
+    @Command(description = "Transfers a shard's leadership to an in-sync replica.")
     void move(
             @Parameters(paramLabel = "SHARD") int shard,
             @Parameters(paramLabel = "NODE") String node) {
@@ -55,7 +55,7 @@ final class ShardCommand {
         ctl.out()
                 .done(
                         moved,
-                        "Node %s leads shard %d; before it was %s."
+                        "Node %s leads shard %d; the previous leader was %s."
                                 .formatted(node, shard, moved.getFormerLeader()));
     }
 
@@ -91,7 +91,7 @@ final class ShardCommand {
 
     private static String text(Replica replica) {
         if (!replica.getReachable()) {
-            return replica.getNode() + " (away)";
+            return replica.getNode() + " (down)";
         }
         return replica.getInSync()
                 ? replica.getNode()

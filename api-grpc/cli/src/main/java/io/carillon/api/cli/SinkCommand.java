@@ -32,12 +32,12 @@ import picocli.CommandLine.ParentCommand;
 /** Commands for sinks. */
 @Command(
         name = "sink",
-        description = "Sinks to Kafka, PostgreSQL and web services.",
+        description = "Manages sinks to Kafka, PostgreSQL and HTTP endpoints.",
         subcommands = DeadLetterCommand.class)
 final class SinkCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(description = "Lists the sinks, what waits for them, and why one fails.")
+    @Command(description = "Lists sinks with their state, backlog and last error.")
     void list(@Mixin WatchOptions look) {
         look.run(
                 ctl,
@@ -48,9 +48,9 @@ final class SinkCommand {
                                     "!SINK",
                                     "KIND",
                                     "STATE",
-                                    "WAITING",
+                                    "QUEUED",
                                     "OLDEST",
-                                    "PASSED",
+                                    "FORWARDED",
                                     "DEAD",
                                     "!PROBLEM");
                     for (Sink sink : found.getSinksList()) {
@@ -66,7 +66,7 @@ final class SinkCommand {
                     }
                     if (table.isEmpty() && ctl.out().isForPeople()) {
                         ctl.out()
-                                .note("There are none; sinks.NAME in the configuration makes one.");
+                                .note("No sinks. Define one with sinks.NAME in the configuration.");
                     }
                     ctl.out().show(found, table);
                 });
@@ -75,7 +75,7 @@ final class SinkCommand {
     @Command(
             description = {
                 "Shows a sink with its queues.",
-                "What waits in one: carillonctl queue list '$sink/NAME/0'"
+                "To see a queue's messages: carillonctl queue list '$sink/NAME/0'"
             })
     void show(@Mixin WatchOptions look, @Parameters(paramLabel = "SINK") String name) {
         look.run(
@@ -88,7 +88,7 @@ final class SinkCommand {
                                     "NODE",
                                     "STATE",
                                     "-SINCE",
-                                    "WAITING",
+                                    "QUEUED",
                                     "BYTES",
                                     "OLDEST",
                                     "!PROBLEM");
@@ -113,7 +113,7 @@ final class SinkCommand {
                 .add("target", (sink.getKind() + " " + sink.getTarget()).strip())
                 .add("topics", String.join(", ", sink.getTopicsList()))
                 .add("state", state(sink.getState()))
-                .add("passed on", sink.getPassed())
+                .add("forwarded", sink.getPassed())
                 .add("retries", sink.getRetries())
                 .add("dead letters", sink.getDeadLetters())
                 .add(
@@ -123,41 +123,41 @@ final class SinkCommand {
                                 + Texts.bytes(sink.getDeadLetterBytes()))
                 .add("lost by the target", sink.getLost())
                 .add("dropped when full", sink.getDropped())
-                .add("refused when full", sink.getRefused());
+                .add("rejected when full", sink.getRefused());
     }
 
-    @Command(description = "Stops passing messages on; they wait until it is resumed.")
+    @Command(description = "Pauses a sink. Messages are queued until it is resumed.")
     void pause(@Parameters(paramLabel = "SINK") String name) {
         ctl.out()
                 .done(
                         stub().pauseSink(PauseSinkRequest.newBuilder().setName(name).build()),
-                        "Sink " + name + " is paused; its messages wait.");
+                        "Sink " + name + " is paused; its messages are queued.");
     }
 
-    @Command(description = "Passes messages on again.")
+    @Command(description = "Resumes a paused sink.")
     void resume(@Parameters(paramLabel = "SINK") String name) {
         ctl.out()
                 .done(
                         stub().resumeSink(ResumeSinkRequest.newBuilder().setName(name).build()),
-                        "Sink " + name + " goes on.");
+                        "Sink " + name + " is resumed.");
     }
 
     @Command(
             description =
-                    "Writes one message to the target, and shows what that said. It stays there.")
+                    "Writes a test message to the target and shows the response. The message is not removed afterwards.")
     void test(
             @Parameters(paramLabel = "SINK") String name,
             @Option(
                             names = {"-t", "--topic"},
                             paramLabel = "TOPIC",
                             defaultValue = "carillon/test",
-                            description = "Its topic (${DEFAULT-VALUE}).")
+                            description = "Message topic (default: ${DEFAULT-VALUE}).")
                     String topic,
             @Option(
                             names = {"-m", "--message"},
                             paramLabel = "TEXT",
                             defaultValue = "{}",
-                            description = "Its payload (${DEFAULT-VALUE}).")
+                            description = "Message payload (default: ${DEFAULT-VALUE}).")
                     String payload) {
         TestSinkResponse said =
                 stub().testSink(
@@ -169,11 +169,11 @@ final class SinkCommand {
         ctl.out()
                 .done(
                         said,
-                        "The target has it after %d ms: %s"
+                        "The target accepted the message in %d ms: %s"
                                 .formatted(said.getMillis(), Cell.printable(said.getAnswer())));
     }
 
-    @Command(description = "Prints the SQL that makes the tables of a sink for PostgreSQL.")
+    @Command(description = "Prints the SQL that creates a PostgreSQL sink's tables.")
     void schema(@Parameters(paramLabel = "SINK") String name) {
         GetSinkSchemaResponse schema =
                 stub().getSinkSchema(GetSinkSchemaRequest.newBuilder().setName(name).build());
@@ -189,13 +189,13 @@ final class SinkCommand {
                             names = "--count",
                             paramLabel = "N",
                             defaultValue = "1",
-                            description = "How many messages, up to 10,000 (1).")
+                            description = "Number of messages, up to 10,000 (default: 1).")
                     int count,
             @Option(
                             names = "--queue",
                             paramLabel = "NUMBER",
                             description =
-                                    "Which of parallel queues (the failing one with the oldest message).")
+                                    "Queue of a parallel sink (default: the failing queue with the oldest message).")
                     @Nullable Integer queue) {
         if (count < 1) {
             throw new Problem(Problem.Kind.WRONG_ARGUMENTS, "--count must be at least 1");
@@ -230,9 +230,7 @@ final class SinkCommand {
                         () ->
                                 Status.NOT_FOUND
                                         .withDescription(
-                                                "there is no sink "
-                                                        + name
-                                                        + "; there are "
+                                                "unknown sink " + name + "; known sinks: "
                                                         + all.stream().map(Sink::getName).toList())
                                         .asRuntimeException());
     }

@@ -8,7 +8,7 @@ final class SortOrder {
             names = "--sort",
             paramLabel = "KEY",
             defaultValue = "name",
-            description = "name, or bytes for those that take most, largest first (name).")
+            description = "Sort by name (default), or by bytes with the largest first.")
     Key key = Key.NAME;
 
     enum Key {

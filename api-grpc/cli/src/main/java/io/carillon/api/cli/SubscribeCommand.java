@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Subscribes without an MQTT client. */
-@Command(name = "subscribe", description = "Shows messages as they are published, at any node.")
+@Command(name = "subscribe", description = "Prints messages as they are published on any node.")
 final class SubscribeCommand implements Runnable {
     @ParentCommand Carillonctl ctl;
 
@@ -24,7 +24,7 @@ final class SubscribeCommand implements Runnable {
             names = {"-c", "--count"},
             paramLabel = "N",
             defaultValue = "0",
-            description = "End after so many messages.")
+            description = "Exit after this many messages.")
     int count;
 
     @Override
@@ -36,7 +36,7 @@ final class SubscribeCommand implements Runnable {
         while ((count == 0 || seen < count) && events.hasNext()) {
             SubscribeEvent event = events.next();
             if (event.getDropped() > 0) {
-                ctl.out().note(event.getDropped() + " messages came too fast and are left out.");
+                ctl.out().note(event.getDropped() + " messages were dropped because the output could not keep up.");
             }
             if (event.hasMessage()) {
                 Message message = event.getMessage();

@@ -16,14 +16,13 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for subscriptions. */
-@Command(name = "subscription", description = "Subscriptions: who gets what.")
+@Command(name = "subscription", description = "Inspects subscriptions.")
 final class SubscriptionCommand {
     @ParentCommand Carillonctl ctl;
 
     @Command(
             description =
-                    "Lists subscriptions by their filters; a * stands for any characters, + and #"
-                            + " for themselves.")
+                    "Lists subscriptions by topic filter. * matches any characters; + and # are matched literally.")
     void list(
             @Mixin Listing listing,
             @Parameters(arity = "0..1", paramLabel = "FILTER", defaultValue = "") String filter,
@@ -31,7 +30,7 @@ final class SubscriptionCommand {
                             names = "--client",
                             paramLabel = "CLIENT",
                             defaultValue = "",
-                            description = "Only those of this client.")
+                            description = "Only this client's subscriptions.")
                     String clientId) {
         listing.run(
                 ctl,
@@ -48,7 +47,7 @@ final class SubscriptionCommand {
                 });
     }
 
-    @Command(description = "Lists who would get a message of a topic.")
+    @Command(description = "Lists the subscriptions that match a topic.")
     void match(@Mixin Listing listing, @Parameters(paramLabel = "TOPIC") String topic) {
         listing.run(
                 ctl,

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Tokens to log in with. */
-@Command(name = "token", description = "Tokens for the nodes' file admin.tokens.")
+@Command(name = "token", description = "Manages admin API tokens.")
 final class TokenCommand {
     private static final int RANDOM_BYTES = 32;
 
@@ -18,21 +18,20 @@ final class TokenCommand {
 
     @Command(
             description = {
-                "Makes a token. Calls no node: the token is printed, and its line for the file"
-                        + " admin.tokens, which has no secret in it, is written beside it."
+                "Generates a token locally. Prints the token and a line for the admin.tokens file, which" + " contains only its hash."
             })
     void create(
-            @Parameters(index = "0", paramLabel = "NAME", description = "Who gets it.") String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "Token name.") String name,
             @Parameters(index = "1", paramLabel = "ROLE", description = "read, operate or admin.")
                     String role) {
         if (Role.of(role).isEmpty()) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
-                    "there is no role " + role + "; there are read, operate and admin");
+                    "unknown role " + role + "; use read, operate or admin");
         }
         if (!name.matches("\\S{1,128}")) {
             throw new Problem(
-                    Problem.Kind.WRONG_ARGUMENTS, "a name has no spaces, and 1 to 128 characters");
+                    Problem.Kind.WRONG_ARGUMENTS, "the name must have 1 to 128 characters and no spaces");
         }
         byte[] random = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(random);

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "top",
         description =
-                "Shows rates, and the busiest clients and topics, live. Ends with q or Ctrl-C.")
+                "Shows live rates and the busiest clients and topics. Press q or Ctrl-C to exit.")
 final class TopCommand implements Runnable {
     private static final double BUSY_PERCENT = 80;
     private static final int ROWS_MAX = 100;
@@ -40,7 +40,7 @@ final class TopCommand implements Runnable {
             names = "--count",
             paramLabel = "N",
             defaultValue = "0",
-            description = "End after so many intervals.")
+            description = "Exit after this many intervals.")
     int count;
 
     @Override

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParentCommand;
 /** Packets and decisions as they happen. */
 @Command(
         name = "trace",
-        description = "Shows packets and decisions as they happen, on all nodes, until Ctrl-C.")
+        description = "Traces packets and broker decisions on all nodes until Ctrl-C.")
 final class TraceCommand implements Runnable {
     @ParentCommand Carillonctl ctl;
 
@@ -22,42 +22,42 @@ final class TraceCommand implements Runnable {
             names = {"-c", "--client"},
             paramLabel = "CLIENT",
             defaultValue = "",
-            description = "Of this client.")
+            description = "Only this client ID.")
     String client;
 
     @Option(
             names = {"-t", "--topic"},
             paramLabel = "FILTER",
             defaultValue = "",
-            description = "Of topics that this filter matches.")
+            description = "Only topics that match this filter.")
     String topic;
 
     @Option(
             names = "--from",
             paramLabel = "ADDRESS",
             defaultValue = "",
-            description = "Of clients whose address begins so.")
+            description = "Only clients whose address has this prefix.")
     String address;
 
     @Option(
             names = "--payload",
             paramLabel = "BYTES",
             defaultValue = "0",
-            description = "Show so much of each payload; needs the role admin.")
+            description = "Payload bytes to show; requires the admin role.")
     int payloadBytes;
 
     @Option(
             names = "--count",
             paramLabel = "N",
             defaultValue = "0",
-            description = "End after so many events.")
+            description = "Exit after this many events.")
     int count;
 
     @Override
     public void run() {
         if (client.isEmpty() && topic.isEmpty() && address.isEmpty()) {
             throw new Problem(
-                    Problem.Kind.WRONG_ARGUMENTS, "say what to trace: --client, --topic or --from");
+                    Problem.Kind.WRONG_ARGUMENTS, "specify what to trace: --client, --topic or --from");
         }
         Iterator<TraceEvent> events =
                 DiagnosisServiceGrpc.newBlockingStub(ctl.calls())
@@ -85,7 +85,7 @@ final class TraceCommand implements Runnable {
         return event.getNode()
                 + " "
                 + (event.getDropped() > 0
-                        ? event.getDropped() + " events came too fast and are left out"
+                        ? event.getDropped() + " events were dropped because the output could not keep up"
                         : event.getText());
     }
 

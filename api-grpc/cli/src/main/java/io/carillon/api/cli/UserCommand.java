@@ -29,7 +29,7 @@ import picocli.CommandLine.ParentCommand;
 /** Commands for users with passwords. */
 @Command(
         name = "user",
-        description = "Users with passwords, in the file auth.passwords.file of all nodes.")
+        description = "Manages password users in auth.passwords.file on all nodes.")
 final class UserCommand {
     private static final int FAILED = 1;
 
@@ -44,7 +44,7 @@ final class UserCommand {
                             arity = "0..1",
                             paramLabel = "NAME",
                             defaultValue = "",
-                            description = "Only those; a * stands for any characters.")
+                            description = "Name pattern; * matches any characters.")
                     String name) {
         listing.run(
                 ctl,
@@ -65,10 +65,10 @@ final class UserCommand {
                 });
     }
 
-    @Command(description = "Adds a user. Asks for the password, or reads it from standard input.")
+    @Command(description = "Adds a user. Prompts for the password or reads it from standard input.")
     int add(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--scram", description = "With keys for SCRAM, too.") boolean scram) {
+            @Option(names = "--scram", description = "Also store SCRAM credentials.") boolean scram) {
         AddUserRequest.Builder user = AddUserRequest.newBuilder().setName(name).setScram(scram);
         check(calls -> calls.addUser(user.clone().setValidateOnly(true).build()));
         return tell(
@@ -78,13 +78,12 @@ final class UserCommand {
 
     @Command(
             description =
-                    "Changes a user's password. Asks for the new one, or reads it from standard"
-                            + " input.")
+                    "Changes a user's password. Prompts for it or reads it from standard input.")
     int password(
             @Parameters(paramLabel = "NAME") String name,
             @Option(
                             names = "--scram",
-                            description = "With keys for SCRAM, also if the user had none.")
+                            description = "Also store SCRAM credentials; implied if the user already has them.")
                     boolean scram) {
         SetPasswordRequest.Builder user =
                 SetPasswordRequest.newBuilder().setName(name).setScram(scram);
@@ -94,7 +93,7 @@ final class UserCommand {
                 "The password of " + name + " is changed");
     }
 
-    @Command(description = "Removes a user. Who is connected stays: see carillonctl client.")
+    @Command(description = "Removes a user and disconnects its clients.")
     int remove(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--yes", description = "Don't ask.") boolean yes) {
@@ -104,7 +103,7 @@ final class UserCommand {
                 "User " + name + " is removed");
     }
 
-    @Command(description = "Has the nodes read their files now, and says what is wrong in them.")
+    @Command(description = "Reloads the password file on all nodes and reports errors.")
     int reload() {
         ReloadUsersResponse done = stub().reloadUsers(ReloadUsersRequest.getDefaultInstance());
         Table table = new Table("NODE", "USERS", "!RESULT");
@@ -115,7 +114,7 @@ final class UserCommand {
             table.row(
                     each.getNode(),
                     String.valueOf(each.getUsers()),
-                    read ? Cell.good("read") : Cell.bad("still the old ones: " + each.getError()));
+                    read ? Cell.good("read") : Cell.bad("reload failed, keeping the previous users: " + each.getError()));
         }
         ctl.out().show(done, table);
         return good ? 0 : FAILED;
@@ -136,7 +135,7 @@ final class UserCommand {
     private int tell(ChangeUserResponse done, String what) {
         int failed = noteFailures(done);
         int changed = done.getNodesCount() - failed;
-        ctl.out().done(done, what + (failed == 0 ? "." : " at " + changed + " nodes only."));
+        ctl.out().done(done, what + (failed == 0 ? "." : " on only " + changed + " nodes."));
         return failed == 0 ? 0 : FAILED;
     }
 
@@ -147,7 +146,7 @@ final class UserCommand {
             if (!node.getError().isEmpty()) {
                 failed++;
                 if (noted.add(node)) {
-                    ctl.out().note("Not at " + node.getNode() + ": " + node.getError());
+                    ctl.out().note("Failed on " + node.getNode() + ": " + node.getError());
                 }
             }
         }

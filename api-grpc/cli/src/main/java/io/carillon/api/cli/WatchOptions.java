@@ -13,7 +13,7 @@ class WatchOptions {
             fallbackValue = "2",
             defaultValue = "0",
             paramLabel = "SECONDS",
-            description = "Look again, every two seconds or as often as said.")
+            description = "Refresh at this interval (default: 2 seconds).")
     double seconds;
 
     /** Looks once, or until the user ends it. */

@@ -41,7 +41,7 @@ final class CommandLineTest {
         assertEquals(2, run("client", "lst"));
         assertTrue(err.contains("list"), err);
         assertEquals(2, run("node", "list", "-o", "xml"));
-        assertTrue(err.contains("there are table, wide, json, yaml"), err);
+        assertTrue(err.contains("use one of table, wide, json, yaml"), err);
     }
 
     @Test
@@ -51,8 +51,8 @@ final class CommandLineTest {
             free = socket.getLocalPort();
         }
         assertEquals(5, run("node", "list", "-a", "127.0.0.1:" + free));
-        assertTrue(err.contains("no node answers at 127.0.0.1:" + free), err);
-        assertTrue(err.contains("Is the node running"), err);
+        assertTrue(err.contains("cannot reach a node at 127.0.0.1:" + free), err);
+        assertTrue(err.contains("Check that the node is running"), err);
     }
 
     /** As it is without options; whether there is a node or not, the address is told. */
@@ -64,7 +64,7 @@ final class CommandLineTest {
         }
         assertEquals(0, run("context", "set", "here", "-a", "127.0.0.1:" + free));
         assertEquals(5, run("node", "list"));
-        assertTrue(err.contains("no node answers at 127.0.0.1:" + free + ": "), err);
+        assertTrue(err.contains("cannot reach a node at 127.0.0.1:" + free + ": "), err);
         assertEquals(2, run("node", "list", "-a", "http://127.0.0.1:" + free));
         assertTrue(err.contains("is not HOST:PORT"), err);
         assertEquals(2, run("node", "list", "-a", "127.0.0.1:port"));
@@ -89,7 +89,7 @@ final class CommandLineTest {
                         .startsWith("current: lab"));
         assertEquals(0, run("context", "delete", "lab"));
         assertEquals(3, run("context", "use", "lab"));
-        assertTrue(err.contains("there are plant"), err);
+        assertTrue(err.contains("known contexts: plant"), err);
     }
 
     /** Also where there is a file of that name. */
@@ -161,7 +161,7 @@ final class CommandLineTest {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + silent.getLocalPort();
             assertEquals(5, run("node", "list", "--timeout", "1", "-a", address));
-            assertTrue(err.contains("no node answers at " + address), err);
+            assertTrue(err.contains("cannot reach a node at " + address), err);
             assertEquals(4, run("node", "list", "--token-file", "no-such-file", "-a", address));
         }
     }

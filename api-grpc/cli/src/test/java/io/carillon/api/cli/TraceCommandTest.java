@@ -63,7 +63,7 @@ final class TraceCommandTest {
                     List.of(
                             "n1 is traced from here on",
                             "n1 pump · CONNECT",
-                            "n1 7 events came too fast and are left out",
+                            "n1 7 events were dropped because the output could not keep up",
                             "n1 pump · SUBSCRIBE"),
                     out.toString()
                             .lines()

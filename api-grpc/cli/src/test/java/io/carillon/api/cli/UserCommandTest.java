@@ -105,7 +105,7 @@ final class UserCommandTest {
         two.addNodesBuilder().setNode("n2").setError("it is away");
         node.answer = two.build();
         type("pencil\r\n");
-        assertEquals("1 Not at n2: it is away\nUser ann is added at 1 nodes only.\n", run("add"));
+        assertEquals("1 Not on only n2: it is away\nUser ann is added at 1 nodes.\n", run("add"));
         assertEquals(List.of("pencil"), node.passwords);
     }
 
@@ -123,7 +123,7 @@ final class UserCommandTest {
         System.setIn(
                 new ByteArrayInputStream("\uFEFFpencil\r\n".getBytes(StandardCharsets.UTF_16LE)));
         assertEquals(
-                "1 carillonctl: what comes from standard input is in UTF-16; save it in UTF-8\n",
+                "1 carillonctl: standard input is in UTF-16; save it in UTF-8\n",
                 run("add"));
         assertEquals(List.of(), node.passwords);
     }

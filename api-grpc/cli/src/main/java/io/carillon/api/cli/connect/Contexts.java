@@ -43,7 +43,7 @@ public record Contexts(Path file, String current, Map<String, Target> targets) {
                     ? parse(file, TextFile.read(file))
                     : new Contexts(file, "", Map.of());
         } catch (IOException | YamlEngineException | Problem e) {
-            throw new Problem(file + " can't be read: " + e.getMessage() + "; mend or remove it");
+            throw new Problem(file + " cannot be read: " + e.getMessage() + "; fix or remove it");
         }
     }
 
@@ -81,7 +81,7 @@ public record Contexts(Path file, String current, Map<String, Target> targets) {
                 default -> {}
             }
             if (depth > DEPTH_MAX) {
-                throw new Problem("there are more than " + DEPTH_MAX + " levels in it");
+                throw new Problem("it is nested more than " + DEPTH_MAX + " levels deep");
             }
         }
     }
@@ -102,13 +102,11 @@ public record Contexts(Path file, String current, Map<String, Target> targets) {
         }
         throw new Problem(
                 Problem.Kind.NOT_FOUND,
-                "there is no context "
-                        + wanted
-                        + " in "
+                "context " + wanted + " not found in "
                         + file
                         + (targets.isEmpty()
-                                ? "; make it: carillonctl context set " + wanted + " --address ..."
-                                : "; there are " + String.join(", ", targets.keySet())));
+                                ? "; create it: carillonctl context set " + wanted + " --address ..."
+                                : "; known contexts: " + String.join(", ", targets.keySet())));
     }
 
     /** The same with another current one. */

@@ -110,7 +110,7 @@ public final class Link implements AutoCloseable {
             }
             return tls.build();
         } catch (IOException | GeneralSecurityException e) {
-            throw new Problem("TLS can't be used: " + e.getMessage());
+            throw new Problem("cannot set up TLS: " + e.getMessage());
         }
     }
 

@@ -56,18 +56,16 @@ final class LocalPeer implements ClientInterceptor {
         try {
             OptionalInt user = user();
             if (user.isEmpty()) {
-                throw unclear(file, "nothing on this host is at the other end");
+                throw unclear(file, "the peer is not a process on this host");
             }
             if (!List.of(ROOT, owner(file), owner(Path.of("/proc/self")))
                     .contains(user.getAsInt())) {
                 throw unclear(
                         file,
-                        "the other end is a program of the user with id "
-                                + Integer.toUnsignedString(user.getAsInt())
-                                + ", who may not read it");
+                        "the peer process runs as user ID " + Integer.toUnsignedString(user.getAsInt()) + ", which may not read the file");
             }
         } catch (IOException e) {
-            throw unclear(file, "it can't be told whose the other end is: " + e);
+            throw unclear(file, "cannot determine the owner of the peer process: " + e);
         }
     }
 
@@ -86,11 +84,7 @@ final class LocalPeer implements ClientInterceptor {
     private static Problem unclear(Path file, String cause) {
         return new Problem(
                 Problem.Kind.NOT_LOGGED_IN,
-                "the token in "
-                        + file
-                        + " was asked for, and not shown: "
-                        + cause
-                        + ". Is that the node? Then name the token: --token-file "
+                "the server requested the token in " + file + ", but it was not sent: " + cause + ". If you trust this server, pass the token explicitly: --token-file "
                         + file);
     }
 }

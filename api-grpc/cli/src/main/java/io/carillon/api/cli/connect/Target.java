@@ -37,7 +37,7 @@ public record Target(
         if (certificate.isEmpty() != key.isEmpty()) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
-                    "a certificate needs its private key, and a key its certificate");
+                    "a certificate and its private key must be specified together");
         }
     }
 
@@ -119,7 +119,7 @@ public record Target(
      */
     static String text(@Nullable Object value) {
         if (value instanceof Collection || value instanceof Map) {
-            throw new Problem("a list or a map is where a name, an address or a file belongs");
+            throw new Problem("expected a name, address or file, but found a list or map");
         }
         return value == null ? "" : value.toString();
     }

@@ -64,11 +64,11 @@ final class Token {
             }
             Path file = Path.of(named);
             if (!file.endsWith(LocalToken.FILE_NAME)) {
-                throw new Problem("what answers is no Carillon node: it asks for " + named);
+                throw new Problem("the server is not a Carillon node: it requested " + named);
             }
             String token = read(file);
             if (!token.matches(LocalToken.FORM)) {
-                throw new Problem("there is no token of a node in " + named);
+                throw new Problem("no node token found in " + named);
             }
             peer.checkMayRead(file);
             return Optional.of(token);
@@ -79,16 +79,11 @@ final class Token {
         try {
             return token(TextFile.read(file), file.toString());
         } catch (CharacterCodingException e) {
-            throw new Problem("the file of the token, " + file + ", " + e.getMessage());
+            throw new Problem("token file " + file + " " + e.getMessage());
         } catch (IOException e) {
             throw new Problem(
                     Problem.Kind.NOT_LOGGED_IN,
-                    "the token in "
-                            + file
-                            + " can't be read ("
-                            + e.getClass().getSimpleName()
-                            + "): run this as the user of the node, or name another one with"
-                            + " --token-file");
+                    "cannot read the token in " + file + " (" + e.getClass().getSimpleName() + "); run this as the node's user, or pass another token with --token-file");
         }
     }
 
@@ -98,9 +93,7 @@ final class Token {
         // A header can't hold anything else, and what sends it would write it to the log.
         if (token.chars().anyMatch(each -> each < ' ' || each > '~')) {
             throw new Problem(
-                    "what is in "
-                            + source
-                            + " is no token: one is a single line of ASCII characters");
+                    "invalid token in " + source + ": expected a single line of ASCII characters");
         }
         return token;
     }

@@ -25,19 +25,17 @@ public final class Unanswered {
     public static String nextStep(Target target, Throwable error) {
         String address = target.address();
         if (!target.tls() && !address.contains("//") && speaksTls(address)) {
-            return "It takes calls by TLS only: --ca FILE names who signed its certificate; where"
-                    + " this system trusts it, make a context: carillonctl context set NAME --tls";
+            return "The node requires TLS: pass its CA certificate with --ca FILE, or use the system trust" + " store: carillonctl context set NAME --tls";
         }
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (String.valueOf(cause.getMessage()).startsWith("not an SSL/TLS record")) {
-                return "It does not speak TLS: call it without --ca, or by another context";
+                return "The node does not use TLS: omit --ca or use another context";
             }
             if (cause instanceof SSLException) {
-                return "Its certificate has to be for this address, and signed by whom --ca FILE"
-                        + " names; the node may ask for yours, too: carillonctl context set --help";
+                return "The node's certificate must match this address and be signed by the CA in --ca FILE. The" + " node may also require a client certificate: carillonctl context set --help";
             }
         }
-        return "Is the node running, with admin.enabled? Another one: --address HOST:PORT";
+        return "Check that the node is running with admin.enabled, or try another node: --address HOST:PORT";
     }
 
     /** True if what listens there answers a TLS handshake, whoever signed its certificate. */

@@ -52,7 +52,7 @@ final class TokenTest {
     @ValueSource(strings = {"s3cr\net", "s3crét", "s3cr\u0000et", "s3cr\u001Bet"})
     void whatIsNoneIsNotShown(String text) {
         String cause = assertThrows(Problem.class, () -> find("", text)).getMessage();
-        assertTrue(cause.contains("CARILLONCTL_TOKEN is no token"), cause);
+        assertTrue(cause.contains("invalid token in CARILLONCTL_TOKEN"), cause);
         assertFalse(cause.contains("s3cr"), cause);
     }
 
