@@ -266,7 +266,9 @@ final class AccessRulesIT {
             // A mistake changes nothing.
             Files.writeString(file, "rules: [{allow: all, topics: a#}]");
             String failed = ctl("acl", "reload");
-            assertContains("reload failed, keeping the previous rules: acl.yaml, line 1: '#' must be", failed);
+            assertContains(
+                    "reload failed, keeping the previous rules: acl.yaml, line 1: '#' must be",
+                    failed);
             assertTrue(failed.endsWith("exit 1"), failed);
             publish(seven, "devices/press-7/up");
             publish(eight, "devices/press-8/up");

@@ -74,13 +74,21 @@ final class CarillonctlIT {
         expect("Protocol +MQTT 5.0", "client", "show", CLIENT);
         expect("home/\\+ +kitchen +1 +n1", "subscription", "list", "--client", CLIENT);
         expect("home/\\+ +kitchen", "subscription", "match", "home/x");
-        expect(2, "can be combined with a client ID", "session", "list", "--sort", "bytes", "--node", "n1");
+        expect(
+                2,
+                "can be combined with a client ID",
+                "session",
+                "list",
+                "--sort",
+                "bytes",
+                "--node",
+                "n1");
         expect("arrives|reaches", "explain", "-c", CLIENT, "-t", "home/x");
         expect(7, "does not|nobody|no subscription", "explain", "-c", CLIENT, "-t", "garden/x");
         expect("disconnected from n1", "client", "disconnect", CLIENT, "--reason", "test");
 
         expect("Published\\.", "publish", "home/x", "warm", "--content-type", "text/plain");
-        expect("kitchen +offline +n1", "session", "list");
+        expect("kitchen +offline +n1", "session", "list", "--state", "offline");
         expect("kitchen +offline +n1", "session", "list", "--sort", "bytes");
         expect("Queue +1 messages", "session", "show", CLIENT);
         expect("home/x +1 +4 B +queued +warm", "queue", "list", CLIENT, "--payloads");
@@ -164,7 +172,11 @@ final class CarillonctlIT {
         assertTrue(users.lines().allMatch(line -> line.startsWith("ann:")), users);
 
         Files.writeString(file, "ann:pen\n");
-        expect(1, "n1 +1 +reload failed, keeping the previous users: .*users, line 1: no hash", "user", "reload");
+        expect(
+                1,
+                "n1 +1 +reload failed, keeping the previous users: .*users, line 1: no hash",
+                "user",
+                "reload");
         expect(1, "line 1: no hash", "user", "remove", "ann", "--yes");
         Files.writeString(file, users);
         expect("n1 +1 +read", "user", "reload");
@@ -218,7 +230,7 @@ final class CarillonctlIT {
         assertThrows(RefusedException.class, () -> connect("rogue"));
         expect("no longer banned", "ban", "lift", "--client", "rogue");
         connect("rogue");
-        expect(3, "not banned", "ban", "lift", "--client", "rogue");
+        expect(3, "not banned", "ban", "remove", "--client", "rogue");
         expect(2, "neither an address", "ban", "add", "--network", "example.org");
     }
 

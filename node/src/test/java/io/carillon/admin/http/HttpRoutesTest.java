@@ -169,6 +169,7 @@ final class HttpRoutesTest {
                     ok("GET clients?state=connected&clientId=read*", "")
                             .getAsJsonArray("clients")
                             .size());
+            assertEquals(0, ok("GET clients?state=offline", "").getAsJsonArray("clients").size());
             assertEquals(
                     0,
                     ok("POST ClientService/ListClients", "\uFEFF{\"state\": \"AWAY\"}\r\n")

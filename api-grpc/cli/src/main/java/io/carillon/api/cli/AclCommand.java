@@ -43,7 +43,11 @@ final class AclCommand {
             table.row(
                     each.getNode(),
                     each.getRules(),
-                    read ? Cell.good("read") : Cell.bad("reload failed, keeping the previous rules: " + each.getError()));
+                    read
+                            ? Cell.good("read")
+                            : Cell.bad(
+                                    "reload failed, keeping the previous rules: "
+                                            + each.getError()));
         }
         ctl.out().show(done, table);
         return good ? 0 : FAILED;

@@ -73,7 +73,8 @@ final class BackupCommand implements Runnable {
 
     @Command(
             description = {
-                "Restores a backup to a stopped node, leaving the backup unchanged. Works on local files:" + " run it on the node's host as the node's user.",
+                "Restores a backup to a stopped node, leaving the backup unchanged. Works on local files:"
+                        + " run it on the node's host as the node's user.",
                 "The replaced data is kept as another backup."
             })
     void restore(
@@ -89,9 +90,7 @@ final class BackupCommand implements Runnable {
                     Path dataDir) {
         Restoration.Done done = new Restoration(dataDir, backup).run();
         Output out = ctl.out();
-        out.raw(
-                "Restored %s from %s. Start the node.%n"
-                        .formatted(done.dataDir(), done.backup()));
+        out.raw("Restored %s from %s. Start the node.%n".formatted(done.dataDir(), done.backup()));
         if (done.replaced() != null) {
             out.raw(
                     "The previous data is in %s; delete it once you have verified the restore.%n"
@@ -99,7 +98,9 @@ final class BackupCommand implements Runnable {
         }
         if (done.isOfCluster()) {
             out.note(
-                    "This backup is from a cluster node. If any other node survives, start this one with an" + " empty data directory instead, and its replicas will be rebuilt. If all nodes are lost, see" + " Disaster recovery in the manual.");
+                    "This backup is from a cluster node. If any other node survives, start this one with an"
+                            + " empty data directory instead, and its replicas will be rebuilt. If all nodes are lost, see"
+                            + " Disaster recovery in the manual.");
         }
     }
 

@@ -116,7 +116,10 @@ final class BanCommand {
 
     private void tellMissing(List<String> nodes) {
         if (!nodes.isEmpty()) {
-            ctl.out().note(String.join(", ", nodes) + " will receive the change after rejoining the cluster.");
+            ctl.out()
+                    .note(
+                            String.join(", ", nodes)
+                                    + " will receive the change after rejoining the cluster.");
         }
     }
 
@@ -126,7 +129,8 @@ final class BanCommand {
             return Duration.parse(upper.endsWith("D") ? "P" + upper : "PT" + upper);
         } catch (DateTimeParseException e) {
             throw new Problem(
-                    Problem.Kind.WRONG_ARGUMENTS, text + " is not a duration such as 30m, 12h or 7d");
+                    Problem.Kind.WRONG_ARGUMENTS,
+                    text + " is not a duration such as 30m, 12h or 7d");
         }
     }
 

@@ -27,7 +27,8 @@ import picocli.CommandLine.TypeConversionException;
 /** Operates a Carillon broker: what all commands have in common. */
 @Command(
         name = "carillonctl",
-        description = "Administers a Carillon broker. Connect to any node to manage the whole cluster.",
+        description =
+                "Administers a Carillon broker. Connect to any node to manage the whole cluster.",
         mixinStandardHelpOptions = true,
         versionProvider = ReleaseVersion.class,
         scope = ScopeType.INHERIT,

@@ -12,7 +12,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** TLS certificates. */
-@Command(name = "cert", description = "Manages the TLS certificates of listeners, cluster links and the admin API.")
+@Command(
+        name = "cert",
+        description = "Manages the TLS certificates of listeners, cluster links and the admin API.")
 final class CertCommand {
     private static final int FAILED = 1;
 
@@ -39,7 +41,11 @@ final class CertCommand {
                     each.getNode(),
                     each.getListener(),
                     Texts.time(each.getValidUntil()),
-                    read ? Cell.good("read") : Cell.bad("reload failed, keeping the previous certificate: " + each.getError()));
+                    read
+                            ? Cell.good("read")
+                            : Cell.bad(
+                                    "reload failed, keeping the previous certificate: "
+                                            + each.getError()));
         }
         if (table.isEmpty() && ctl.out().isForPeople()) {
             ctl.out().note("No listener has a certificate.");

@@ -68,7 +68,8 @@ final class ClientFilter {
         if (!address.isEmpty() || !node.isEmpty() || !subscription.isEmpty()) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
-                    "--sort bytes can be combined with a client ID, --user and --state, but not with --from," + " --node or --subscribed");
+                    "--sort bytes can be combined with a client ID, --user and --state, but not with --from,"
+                            + " --node or --subscribed");
         }
         return ListLargestQueuesRequest.newBuilder()
                 .setLimit(limit)

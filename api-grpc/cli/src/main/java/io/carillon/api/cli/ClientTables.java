@@ -126,9 +126,7 @@ final class ClientTables {
                 .add("Receive maximum", connection.getReceiveMaximum())
                 .add("TLS", connection.getTls())
                 .add("Certificate", connection.getCertificate())
-                .add(
-                        "Received",
-                        traffic(connection.getMessagesIn(), connection.getBytesIn()))
+                .add("Received", traffic(connection.getMessagesIn(), connection.getBytesIn()))
                 .add("Sent", traffic(connection.getMessagesOut(), connection.getBytesOut()));
         if (connection.getPausedCount() > 0) {
             table.add("Paused", Cell.notable(String.join("; ", connection.getPausedList())));

@@ -50,11 +50,7 @@ final class ExplainCommand implements Callable<Integer> {
             description = "0, 1 or 2 (1).")
     int qos;
 
-    @Option(
-            names = "--bytes",
-            paramLabel = "N",
-            defaultValue = "0",
-            description = "Payload size.")
+    @Option(names = "--bytes", paramLabel = "N", defaultValue = "0", description = "Payload size.")
     long bytes;
 
     @Option(

@@ -79,7 +79,9 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
         if (unreached && !fromNode) {
             Target target = root.target();
             err.println(
-                    "carillonctl: cannot reach a node at " + target.address() + ": "
+                    "carillonctl: cannot reach a node at "
+                            + target.address()
+                            + ": "
                             + cause(status, said));
             err.println(Unanswered.nextStep(target, error));
             return NO_NODE;
@@ -91,7 +93,8 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
             case UNAVAILABLE -> NO_NODE;
             case UNAUTHENTICATED -> {
                 err.println(
-                        "Authenticate with --token-file FILE, CARILLONCTL_TOKEN, or a context: carillonctl context" + " set NAME --token-file FILE");
+                        "Authenticate with --token-file FILE, CARILLONCTL_TOKEN, or a context: carillonctl context"
+                                + " set NAME --token-file FILE");
                 yield NOT_ALLOWED;
             }
             case PERMISSION_DENIED -> NOT_ALLOWED;
@@ -100,7 +103,8 @@ final class Failures implements IExecutionExceptionHandler, IParameterExceptionH
                 yield TOO_LATE;
             }
             case UNIMPLEMENTED -> {
-                err.println("The node does not support this call; use the carillonctl of the node's release");
+                err.println(
+                        "The node does not support this call; use the carillonctl of the node's release");
                 yield FAILED;
             }
             default -> FAILED;

@@ -47,8 +47,7 @@ final class ImportCommand {
 
         @Option(
                 names = "--no-state",
-                description =
-                        "Do not contact a broker: skip sessions, retained messages and bans.")
+                description = "Do not contact a broker: skip sessions, retained messages and bans.")
         boolean noState;
 
         @Option(
@@ -60,7 +59,8 @@ final class ImportCommand {
         Set<String> ignored = new HashSet<>();
     }
 
-    @Command(description = "Imports mosquitto.conf, the files that it references, and mosquitto.db.")
+    @Command(
+            description = "Imports mosquitto.conf, the files that it references, and mosquitto.db.")
     void mosquitto(
             @Parameters(
                             paramLabel = "DIR",
@@ -69,8 +69,7 @@ final class ImportCommand {
             @Option(
                             names = "--skip-client",
                             paramLabel = "ID",
-                            description =
-                                    "Skip this session, such as a bridge's; may be repeated.")
+                            description = "Skip this session, such as a bridge's; may be repeated.")
                     @Nullable List<String> skipped,
             @Option(
                             names = "--mosquitto-version",

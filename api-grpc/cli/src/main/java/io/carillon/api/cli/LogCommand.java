@@ -66,7 +66,11 @@ final class LogCommand {
                 .done(
                         done,
                         logger
-                                + " is set to " + level + " on " + String.join(", ", done.getNodesList()) + ".");
+                                + " is set to "
+                                + level
+                                + " on "
+                                + String.join(", ", done.getNodesList())
+                                + ".");
     }
 
     private MaintenanceServiceBlockingStub stub() {

@@ -95,11 +95,15 @@ final class NodeCommand {
     }
 
     @Command(
-            aliases = "decommission", description =
+            aliases = "decommission",
+            description =
                     "Decommissions a node for scale-in by moving its replicas to other nodes.")
     void retire(
             @Parameters(paramLabel = "NODE") String name,
-            @Option(names = "--undo", description = "Cancel the decommissioning if the node has not left yet.")
+            @Option(
+                            names = "--undo",
+                            description =
+                                    "Cancel the decommissioning if the node has not left yet.")
                     boolean undo) {
         ctl.out()
                 .done(
@@ -110,7 +114,9 @@ final class NodeCommand {
                                                 .build()),
                         undo
                                 ? "Node " + name + " stays in the cluster."
-                                : "Decommissioning node " + name + ". Stop it once it holds no replicas: carillonctl node list --watch");
+                                : "Decommissioning node "
+                                        + name
+                                        + ". Stop it once it holds no replicas: carillonctl node list --watch");
     }
 
     @Command(
@@ -123,7 +129,9 @@ final class NodeCommand {
         ctl.out()
                 .done(
                         stub().removeNode(RemoveNodeRequest.newBuilder().setNode(name).build()),
-                        "Node " + name + " is removed. Wait for its replicas to be rebuilt: carillonctl cluster sync");
+                        "Node "
+                                + name
+                                + " is removed. Wait for its replicas to be rebuilt: carillonctl cluster sync");
     }
 
     private Node find(String name) {

@@ -68,7 +68,9 @@ final class NodeTables {
                 .add(
                         "CPU time",
                         Texts.duration(node.getCpuTime())
-                                + " on " + node.getProcessors() + " cores");
+                                + " on "
+                                + node.getProcessors()
+                                + " cores");
     }
 
     private static Cell state(Node node) {

@@ -18,7 +18,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for the queue of a client. */
-@Command(name = "queue", description = "Inspects and purges the message queues of durable sessions.")
+@Command(
+        name = "queue",
+        description = "Inspects and purges the message queues of durable sessions.")
 final class QueueCommand {
     @ParentCommand Carillonctl ctl;
 
@@ -53,7 +55,10 @@ final class QueueCommand {
         ctl.out()
                 .done(
                         done,
-                        done.getDroppedMessages() + " queued messages for " + clientId + " were dropped.");
+                        done.getDroppedMessages()
+                                + " queued messages for "
+                                + clientId
+                                + " were dropped.");
     }
 
     private static Table table(ListQueueResponse found, boolean payloads) {

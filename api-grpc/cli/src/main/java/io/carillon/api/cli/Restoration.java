@@ -90,7 +90,11 @@ final class Restoration {
         } catch (IOException e) {
             throw new Problem(
                     backup
-                            + " cannot be restored to " + dataDir + ": " + e + "; check free disk space and run this as the node's user");
+                            + " cannot be restored to "
+                            + dataDir
+                            + ": "
+                            + e
+                            + "; check free disk space and run this as the node's user");
         }
     }
 

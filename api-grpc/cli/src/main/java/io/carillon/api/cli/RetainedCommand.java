@@ -85,7 +85,9 @@ final class RetainedCommand {
         ctl.out().done(stub().publish(request), "Retained for " + request.getTopic() + ".");
     }
 
-    @Command(description = "Deletes a topic's retained message. Subscribers receive an empty message.")
+    @Command(
+            description =
+                    "Deletes a topic's retained message. Subscribers receive an empty message.")
     void delete(@Parameters(paramLabel = "TOPIC") String topic) {
         PublishRequest request =
                 PublishRequest.newBuilder().setTopic(topic).setQos(1).setRetain(true).build();

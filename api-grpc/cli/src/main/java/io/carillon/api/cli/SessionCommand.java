@@ -21,9 +21,7 @@ import picocli.CommandLine.ParentCommand;
 final class SessionCommand {
     @ParentCommand Carillonctl ctl;
 
-    @Command(
-            description =
-                    "Lists durable sessions. --sort bytes finds the largest queues.")
+    @Command(description = "Lists durable sessions. --sort bytes finds the largest queues.")
     void list(@Mixin Listing listing, @Mixin ClientFilter filter, @Mixin SortOrder order) {
         listing.run(
                 ctl,
@@ -78,7 +76,8 @@ final class SessionCommand {
     }
 
     @Command(
-            aliases = "transfer", description =
+            aliases = "transfer",
+            description =
                     "Transfers a session and its client ID to another user, and disconnects the client.")
     void give(
             @Parameters(paramLabel = "CLIENT") String clientId,
@@ -89,7 +88,10 @@ final class SessionCommand {
                                         .setClientId(clientId)
                                         .setUserName(userName)
                                         .build());
-        ctl.out().done(done, "Transferred the session of %s to user %s.".formatted(clientId, userName));
+        ctl.out()
+                .done(
+                        done,
+                        "Transferred the session of %s to user %s.".formatted(clientId, userName));
     }
 
     private ClientServiceBlockingStub stub() {

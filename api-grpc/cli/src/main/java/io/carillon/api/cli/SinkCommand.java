@@ -230,7 +230,9 @@ final class SinkCommand {
                         () ->
                                 Status.NOT_FOUND
                                         .withDescription(
-                                                "unknown sink " + name + "; known sinks: "
+                                                "unknown sink "
+                                                        + name
+                                                        + "; known sinks: "
                                                         + all.stream().map(Sink::getName).toList())
                                         .asRuntimeException());
     }

@@ -36,7 +36,10 @@ final class SubscribeCommand implements Runnable {
         while ((count == 0 || seen < count) && events.hasNext()) {
             SubscribeEvent event = events.next();
             if (event.getDropped() > 0) {
-                ctl.out().note(event.getDropped() + " messages were dropped because the output could not keep up.");
+                ctl.out()
+                        .note(
+                                event.getDropped()
+                                        + " messages were dropped because the output could not keep up.");
             }
             if (event.hasMessage()) {
                 Message message = event.getMessage();

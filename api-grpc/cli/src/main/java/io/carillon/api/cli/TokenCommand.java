@@ -18,7 +18,8 @@ final class TokenCommand {
 
     @Command(
             description = {
-                "Generates a token locally. Prints the token and a line for the admin.tokens file, which" + " contains only its hash."
+                "Generates a token locally. Prints the token and a line for the admin.tokens file, which"
+                        + " contains only its hash."
             })
     void create(
             @Parameters(index = "0", paramLabel = "NAME", description = "Token name.") String name,
@@ -31,7 +32,8 @@ final class TokenCommand {
         }
         if (!name.matches("\\S{1,128}")) {
             throw new Problem(
-                    Problem.Kind.WRONG_ARGUMENTS, "the name must have 1 to 128 characters and no spaces");
+                    Problem.Kind.WRONG_ARGUMENTS,
+                    "the name must have 1 to 128 characters and no spaces");
         }
         byte[] random = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(random);

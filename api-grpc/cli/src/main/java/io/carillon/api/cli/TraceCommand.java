@@ -57,7 +57,8 @@ final class TraceCommand implements Runnable {
     public void run() {
         if (client.isEmpty() && topic.isEmpty() && address.isEmpty()) {
             throw new Problem(
-                    Problem.Kind.WRONG_ARGUMENTS, "specify what to trace: --client, --topic or --from");
+                    Problem.Kind.WRONG_ARGUMENTS,
+                    "specify what to trace: --client, --topic or --from");
         }
         Iterator<TraceEvent> events =
                 DiagnosisServiceGrpc.newBlockingStub(ctl.calls())
@@ -85,7 +86,8 @@ final class TraceCommand implements Runnable {
         return event.getNode()
                 + " "
                 + (event.getDropped() > 0
-                        ? event.getDropped() + " events were dropped because the output could not keep up"
+                        ? event.getDropped()
+                                + " events were dropped because the output could not keep up"
                         : event.getText());
     }
 

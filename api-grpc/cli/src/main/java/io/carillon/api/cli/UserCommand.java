@@ -27,9 +27,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for users with passwords. */
-@Command(
-        name = "user",
-        description = "Manages password users in auth.passwords.file on all nodes.")
+@Command(name = "user", description = "Manages password users in auth.passwords.file on all nodes.")
 final class UserCommand {
     private static final int FAILED = 1;
 
@@ -68,7 +66,8 @@ final class UserCommand {
     @Command(description = "Adds a user. Prompts for the password or reads it from standard input.")
     int add(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--scram", description = "Also store SCRAM credentials.") boolean scram) {
+            @Option(names = "--scram", description = "Also store SCRAM credentials.")
+                    boolean scram) {
         AddUserRequest.Builder user = AddUserRequest.newBuilder().setName(name).setScram(scram);
         check(calls -> calls.addUser(user.clone().setValidateOnly(true).build()));
         return tell(
@@ -83,7 +82,8 @@ final class UserCommand {
             @Parameters(paramLabel = "NAME") String name,
             @Option(
                             names = "--scram",
-                            description = "Also store SCRAM credentials; implied if the user already has them.")
+                            description =
+                                    "Also store SCRAM credentials; implied if the user already has them.")
                     boolean scram) {
         SetPasswordRequest.Builder user =
                 SetPasswordRequest.newBuilder().setName(name).setScram(scram);
@@ -114,7 +114,11 @@ final class UserCommand {
             table.row(
                     each.getNode(),
                     String.valueOf(each.getUsers()),
-                    read ? Cell.good("read") : Cell.bad("reload failed, keeping the previous users: " + each.getError()));
+                    read
+                            ? Cell.good("read")
+                            : Cell.bad(
+                                    "reload failed, keeping the previous users: "
+                                            + each.getError()));
         }
         ctl.out().show(done, table);
         return good ? 0 : FAILED;

@@ -35,6 +35,14 @@ final class CommandLineTest {
     }
 
     @Test
+    void standardTermsAreAliases() {
+        assertEquals(0, run("node", "decommission", "--help"));
+        assertTrue(out.contains("carillonctl node retire"), out);
+        assertEquals(0, run("session", "transfer", "--help"));
+        assertTrue(out.contains("carillonctl session give"), out);
+    }
+
+    @Test
     void aMistakeLeadsToTheNearestCommand() {
         assertEquals(2, run("clinet", "list"));
         assertTrue(err.contains("client"), err);

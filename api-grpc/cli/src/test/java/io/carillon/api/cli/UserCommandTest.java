@@ -122,9 +122,7 @@ final class UserCommandTest {
     void aPasswordInUtf16IsRefused() {
         System.setIn(
                 new ByteArrayInputStream("\uFEFFpencil\r\n".getBytes(StandardCharsets.UTF_16LE)));
-        assertEquals(
-                "1 carillonctl: standard input is in UTF-16; save it in UTF-8\n",
-                run("add"));
+        assertEquals("1 carillonctl: standard input is in UTF-16; save it in UTF-8\n", run("add"));
         assertEquals(List.of(), node.passwords);
     }
 

@@ -102,10 +102,14 @@ public record Contexts(Path file, String current, Map<String, Target> targets) {
         }
         throw new Problem(
                 Problem.Kind.NOT_FOUND,
-                "context " + wanted + " not found in "
+                "context "
+                        + wanted
+                        + " not found in "
                         + file
                         + (targets.isEmpty()
-                                ? "; create it: carillonctl context set " + wanted + " --address ..."
+                                ? "; create it: carillonctl context set "
+                                        + wanted
+                                        + " --address ..."
                                 : "; known contexts: " + String.join(", ", targets.keySet())));
     }
 

@@ -62,7 +62,9 @@ final class LocalPeer implements ClientInterceptor {
                     .contains(user.getAsInt())) {
                 throw unclear(
                         file,
-                        "the peer process runs as user ID " + Integer.toUnsignedString(user.getAsInt()) + ", which may not read the file");
+                        "the peer process runs as user ID "
+                                + Integer.toUnsignedString(user.getAsInt())
+                                + ", which may not read the file");
             }
         } catch (IOException e) {
             throw unclear(file, "cannot determine the owner of the peer process: " + e);
@@ -84,7 +86,11 @@ final class LocalPeer implements ClientInterceptor {
     private static Problem unclear(Path file, String cause) {
         return new Problem(
                 Problem.Kind.NOT_LOGGED_IN,
-                "the server requested the token in " + file + ", but it was not sent: " + cause + ". If you trust this server, pass the token explicitly: --token-file "
+                "the server requested the token in "
+                        + file
+                        + ", but it was not sent: "
+                        + cause
+                        + ". If you trust this server, pass the token explicitly: --token-file "
                         + file);
     }
 }

@@ -83,7 +83,11 @@ final class Token {
         } catch (IOException e) {
             throw new Problem(
                     Problem.Kind.NOT_LOGGED_IN,
-                    "cannot read the token in " + file + " (" + e.getClass().getSimpleName() + "); run this as the node's user, or pass another token with --token-file");
+                    "cannot read the token in "
+                            + file
+                            + " ("
+                            + e.getClass().getSimpleName()
+                            + "); run this as the node's user, or pass another token with --token-file");
         }
     }
 

@@ -25,14 +25,16 @@ public final class Unanswered {
     public static String nextStep(Target target, Throwable error) {
         String address = target.address();
         if (!target.tls() && !address.contains("//") && speaksTls(address)) {
-            return "The node requires TLS: pass its CA certificate with --ca FILE, or use the system trust" + " store: carillonctl context set NAME --tls";
+            return "The node requires TLS: pass its CA certificate with --ca FILE, or use the system trust"
+                    + " store: carillonctl context set NAME --tls";
         }
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (String.valueOf(cause.getMessage()).startsWith("not an SSL/TLS record")) {
                 return "The node does not use TLS: omit --ca or use another context";
             }
             if (cause instanceof SSLException) {
-                return "The node's certificate must match this address and be signed by the CA in --ca FILE. The" + " node may also require a client certificate: carillonctl context set --help";
+                return "The node's certificate must match this address and be signed by the CA in --ca FILE. The"
+                        + " node may also require a client certificate: carillonctl context set --help";
             }
         }
         return "Check that the node is running with admin.enabled, or try another node: --address HOST:PORT";
