@@ -28,6 +28,7 @@ import io.carillon.node.deployment.StartException;
 import io.carillon.node.guard.DiskGuard;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
+import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
@@ -140,7 +141,14 @@ record Core(
                         deployment.retained(all::get),
                         access.rights(),
                         time,
-                        Limits.shards(config, deployment.reattachMillis()),
+                        Limits.shards(
+                                config,
+                                deployment.reattachMillis(),
+                                InternalQueues.of(
+                                        ConnectorLimits.of(
+                                                config,
+                                                config.sinks().values(),
+                                                config.bridges().values()))),
                         shardMetrics);
         all.set(shards);
         List<? extends DeliveryLoop> eventLoopDeliveries =

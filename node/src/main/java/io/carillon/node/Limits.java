@@ -1,7 +1,6 @@
 package io.carillon.node;
 
 import io.carillon.address.AddressGroups;
-import io.carillon.bridge.Bridges;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.config.CarillonConfig;
@@ -12,7 +11,6 @@ import io.carillon.config.node.Fsync;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.QueuePolicy;
 import io.carillon.config.node.StorageKeys;
-import io.carillon.config.sink.SinkConfig;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.QoS;
@@ -21,13 +19,10 @@ import io.carillon.net.connection.PublishRate;
 import io.carillon.net.listen.channel.ListenLimits;
 import io.carillon.node.guard.FileLimit;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
-import io.carillon.shard.api.SinkSession;
 import io.carillon.storage.rocks.RocksSettings;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The configuration in the words of the parts that it is for. */
 final class Limits {
@@ -121,34 +116,6 @@ final class Limits {
                 false);
     }
 
-    /** What waits for bridges and sinks, by their client ids. */
-    private static Map<String, QueueLimits> ownQueues(CarillonConfig config) {
-        Map<String, QueueLimits> queues = new HashMap<>(bridgeQueues(config));
-        for (SinkConfig sink : config.sinks().values()) {
-            QueueLimits limits =
-                    new QueueLimits(sink.queueMessagesMax(), sink.queueBytesMax(), false, 1);
-            for (int i = 0; i < SinkConfig.PARALLEL_MAX; i++) {
-                queues.put(SinkSession.clientId(sink.name(), i), limits);
-            }
-        }
-        return queues;
-    }
-
-    /** What waits for bridges, by their client ids. */
-    private static Map<String, QueueLimits> bridgeQueues(CarillonConfig config) {
-        boolean dropOldest = config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST;
-        return config.bridges().values().stream()
-                .collect(
-                        Collectors.toMap(
-                                bridge -> Bridges.sessionId(bridge.name()),
-                                bridge ->
-                                        new QueueLimits(
-                                                bridge.queueMessagesMax(),
-                                                bridge.queueBytesMax(),
-                                                dropOldest,
-                                                BridgeConfig.INFLIGHT_MAX)));
-    }
-
     static DecoderLimits packets(CarillonConfig config) {
         return new DecoderLimits(
                 config.get(MqttKeys.MAX_CONNECT_SIZE),
@@ -173,7 +140,8 @@ final class Limits {
                 config.mqttSn().messageBytesMax());
     }
 
-    static ShardSettings shards(CarillonConfig config, long reattachMillis) {
+    static ShardSettings shards(
+            CarillonConfig config, long reattachMillis, InternalQueues internalQueues) {
         long nodes = config.get(ClusterKeys.ENABLED) ? config.get(ClusterKeys.SIZE) : 1;
         return new ShardSettings(
                 queue(config),
@@ -183,7 +151,7 @@ final class Limits {
                 nodes * config.get(MqttKeys.RETAINED_MAX_BYTES),
                 WAITING_FOR_DISK_MAX,
                 reattachMillis,
-                ownQueues(config),
+                internalQueues,
                 config.memory().heapBytes() / SHARDS_PART / config.get(ClusterKeys.SHARDS),
                 new SessionLimits(
                         config.get(MqttKeys.SESSIONS_MAX_BYTES),

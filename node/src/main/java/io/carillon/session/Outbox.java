@@ -29,7 +29,7 @@ public final class Outbox {
 
     private final long session;
     private final QueueStore store;
-    private final QueueLimits limits;
+    private QueueLimits limits;
 
     // For the session.
     private boolean loaded;
@@ -413,6 +413,11 @@ public final class Outbox {
     public boolean isCrowded() {
         load();
         return messages > limits.messagesMax() * 0.9 || bytes > limits.bytesMax() * 0.9;
+    }
+
+    /** Applies to later offers; nothing is evicted now. */
+    public void setLimits(QueueLimits limits) {
+        this.limits = limits;
     }
 
     /** The first place that may still be stored. */

@@ -31,13 +31,11 @@ final class ClientCommands {
     private final ShardContext shard;
     private final SendScheduler scheduler;
     private final SubscriptionCheck check;
-    private final boolean namesUser;
 
     ClientCommands(ShardContext shard, SendScheduler scheduler) {
         this.shard = shard;
         this.scheduler = scheduler;
         this.check = new SubscriptionCheck(shard);
-        this.namesUser = shard.settings().hasSinks();
     }
 
     void subscribe(Client client, DurableSession session, SubscribeCommand command) {
@@ -170,7 +168,7 @@ final class ClientCommands {
                         client.id,
                         client.attachment,
                         exchange.sequence(),
-                        packet.retain() || namesUser ? client.principal : null);
+                        packet.retain() || shard.settings().hasSinks() ? client.principal : null);
         Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
         Runnable route =
                 exchange.isRetry()

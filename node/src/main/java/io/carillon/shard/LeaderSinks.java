@@ -102,6 +102,17 @@ final class LeaderSinks {
                 .await(shard.number(), () -> shard.later(() -> whenDurable(shard, now, done)));
     }
 
+    /** See {@link SinkQueues#refreshLimits}. */
+    void refreshLimits(String clientId) {
+        Client client = shard.clients().get(clientId);
+        if (client != null && client.session != null) {
+            client.session.outbox().setLimits(shard.settings().queue(clientId));
+            if (client.sink() != null) {
+                drained(client);
+            }
+        }
+    }
+
     /** See {@link SinkQueues#confirm}. */
     void confirm(SinkSession session, CompletableFuture<Boolean> done) {
         shard.journal().requireRoom();

@@ -11,6 +11,7 @@ import io.carillon.session.Watcher;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.DiskSpace;
+import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.ReattachRequest;
@@ -52,7 +53,7 @@ public final class Shards implements SessionOwner, RetainedSource {
     private final List<Integer> all;
 
     private final ShardMetrics metrics;
-    private final boolean hasSinks;
+    private final InternalQueues internalQueues;
     private final DiskSpace diskSpace = new DiskSpace();
     private volatile @Nullable Watcher watcher;
 
@@ -60,9 +61,9 @@ public final class Shards implements SessionOwner, RetainedSource {
             ReplicatedLog<ShardRecord> log,
             int count,
             int loops,
-            boolean hasSinks,
+            InternalQueues internalQueues,
             ShardMetrics metrics) {
-        this.hasSinks = hasSinks;
+        this.internalQueues = internalQueues;
         this.log = log;
         this.shards = new Shard[count];
         this.all =
@@ -101,7 +102,7 @@ public final class Shards implements SessionOwner, RetainedSource {
             TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
-        Shards shards = new Shards(log, count, loops.size(), settings.hasSinks(), metrics);
+        Shards shards = new Shards(log, count, loops.size(), settings.ownQueues(), metrics);
         SessionQuota sessionQuota = new SessionQuota(settings.sessions(), metrics.sessionBytes);
         RetainedSource everywhere =
                 new AuthorizedRetained(retained == null ? shards : retained, rights);
@@ -162,7 +163,7 @@ public final class Shards implements SessionOwner, RetainedSource {
 
     @Override
     public boolean hasSinks() {
-        return hasSinks;
+        return internalQueues.hasSinks();
     }
 
     @Override

@@ -33,6 +33,11 @@ public final class SinkQueues {
         return ask(shards.number(clientId), _ -> true).exceptionally(_ -> false);
     }
 
+    /** Applies changed limits to the queue of a sink or bridge, if this node leads it. */
+    public void refreshLimits(String clientId) {
+        var _ = tell(shards.number(clientId), (here, _) -> here.refreshLimits(clientId));
+    }
+
     /** All that are here. */
     public CompletableFuture<List<SinkQueueInfo>> describe() {
         CompletableFuture<List<SinkQueueInfo>> all = CompletableFuture.completedFuture(List.of());

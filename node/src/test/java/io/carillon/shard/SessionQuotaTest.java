@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
 import java.util.List;
@@ -39,7 +40,7 @@ final class SessionQuotaTest {
                 1 << 20,
                 100_000,
                 0,
-                Map.of(),
+                InternalQueues.of(Map.of()),
                 Long.MAX_VALUE,
                 limits);
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.session.SessionCommand.Detach;
+import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.will.StoredWills;
@@ -271,7 +272,7 @@ class WillTest {
                         1 << 20,
                         100_000,
                         0,
-                        Map.of(),
+                        InternalQueues.of(Map.of()),
                         10,
                         SessionLimits.NONE);
         for (int i = 0; i < 20; i++) {

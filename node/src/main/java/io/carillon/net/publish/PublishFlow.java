@@ -22,6 +22,7 @@ import io.carillon.net.subscribe.TransientLink;
 import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.SessionOwner;
 import io.carillon.topic.Match;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +47,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private final PublishRoutes routes;
     private final AckQueue acks;
     private final @Nullable PublishThrottle throttle;
-    private final boolean namesUser;
+    private final SessionOwner sessions;
     private boolean refusalLogged;
     private boolean failureLogged;
 
@@ -67,7 +68,7 @@ public final class PublishFlow implements AckQueue.Sink {
         this.client = client;
         this.session = session;
         this.quota = quota;
-        this.namesUser = broker.sessions().hasSinks();
+        this.sessions = broker.sessions();
         this.routes = new PublishRoutes(broker.access());
         this.acks =
                 new AckQueue(
@@ -163,7 +164,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 client.id(),
                 client.attachment(),
                 null,
-                packet.retain() || namesUser ? client.principal() : null);
+                packet.retain() || sessions.hasSinks() ? client.principal() : null);
     }
 
     private Match match(PublishRoute route) {

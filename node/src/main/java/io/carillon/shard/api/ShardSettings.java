@@ -15,7 +15,7 @@ import java.util.Map;
  * @param reattachMillis how long a new leader waits for the nodes to announce their connections
  *     before it takes those it doesn't hear of for broken; 0 on a node that stands alone, where
  *     none outlives the leader
- * @param ownQueues the limits of clients that have others, by client id
+ * @param ownQueues the limits of sinks and bridges
  * @param memoryBytesMax messages that are in memory: read ahead for clients, read for several of
  *     them, or waiting for room on the disk, each
  * @param sessions what durable sessions may take
@@ -28,13 +28,9 @@ public record ShardSettings(
         long retainedBytesMax,
         int waitingMax,
         long reattachMillis,
-        Map<String, QueueLimits> ownQueues,
+        InternalQueues ownQueues,
         long memoryBytesMax,
         SessionLimits sessions) {
-
-    public ShardSettings {
-        ownQueues = Map.copyOf(ownQueues);
-    }
 
     /** The same limits for all clients. */
     public ShardSettings(
@@ -53,7 +49,7 @@ public record ShardSettings(
                 retainedBytesMax,
                 waitingMax,
                 reattachMillis,
-                Map.of(),
+                InternalQueues.of(Map.of()),
                 Long.MAX_VALUE,
                 SessionLimits.NONE);
     }
@@ -80,17 +76,17 @@ public record ShardSettings(
     public QueueLimits queue(String clientId) {
         return DeadLetterSession.queueOf(clientId) != null
                 ? DeadLetterSession.LIMITS
-                : ownQueues.getOrDefault(clientId, queue);
+                : ownQueues.limits(clientId, queue);
     }
 
     /** True for a part of the broker itself, such as a bridge: the limits of clients aren't its. */
     public boolean isExempt(String clientId) {
-        return ownQueues.containsKey(clientId);
+        return ownQueues.contains(clientId);
     }
 
     /** True if sinks are configured. */
     public boolean hasSinks() {
-        return ownQueues.keySet().stream().anyMatch(id -> id.startsWith(SinkSession.PREFIX));
+        return ownQueues.hasSinks();
     }
 
     /** True if another node may lead a shard next, and connections outlive their leader. */

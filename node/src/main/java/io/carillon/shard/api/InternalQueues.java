@@ -1,0 +1,70 @@
+package io.carillon.shard.api;
+
+import io.carillon.loop.AnyThread;
+import io.carillon.session.QueueLimits;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** The queue limits of the sinks and bridges that are currently defined, by client ID. */
+@AnyThread
+public final class InternalQueues {
+    /** Client limits could evict the backlog of a bridge whose definition has not arrived yet. */
+    private static final QueueLimits PROVISIONAL =
+            new QueueLimits(Long.MAX_VALUE, Long.MAX_VALUE, false, 1);
+
+    private final Set<String> provisional = new HashSet<>();
+    private volatile Map<String, QueueLimits> limits = Map.of();
+    private volatile boolean hasSinks;
+    private boolean complete;
+
+    /** Limits that do not change. */
+    public static InternalQueues of(Map<String, QueueLimits> limits) {
+        InternalQueues queues = new InternalQueues();
+        queues.update(limits, true);
+        return queues;
+    }
+
+    /**
+     * Replaces all limits.
+     *
+     * @param isComplete false while this node may lack definitions
+     * @return the client IDs whose limits have changed
+     */
+    public synchronized Set<String> update(Map<String, QueueLimits> next, boolean isComplete) {
+        Set<String> changed = new HashSet<>(limits.keySet());
+        changed.addAll(next.keySet());
+        changed.removeIf(id -> Objects.equals(limits.get(id), next.get(id)));
+        changed.addAll(provisional);
+        provisional.clear();
+        limits = Map.copyOf(next);
+        hasSinks = next.keySet().stream().anyMatch(id -> id.startsWith(SinkSession.PREFIX));
+        complete = isComplete;
+        return changed;
+    }
+
+    QueueLimits limits(String clientId, QueueLimits ofClients) {
+        boolean internal =
+                clientId.startsWith(SinkSession.PREFIX) || clientId.startsWith("$bridge/");
+        return internal && isUnknown(clientId)
+                ? PROVISIONAL
+                : limits.getOrDefault(clientId, ofClients);
+    }
+
+    private synchronized boolean isUnknown(String clientId) {
+        if (complete || contains(clientId)) {
+            return false;
+        }
+        provisional.add(clientId);
+        return true;
+    }
+
+    boolean contains(String clientId) {
+        return limits.containsKey(clientId);
+    }
+
+    public boolean hasSinks() {
+        return hasSinks;
+    }
+}
