@@ -1,6 +1,8 @@
 package io.carillon.logging;
 
+import io.carillon.timing.RateLimiter;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,17 +18,10 @@ final class LineBudget {
     /** The answer to a line that is one too many. */
     static final long REFUSED = -1;
 
-    private static final long SECOND_NANOS = 1_000_000_000;
+    private record Kind(RateLimiter rate, AtomicLong suppressed) {}
 
-    private final ConcurrentHashMap<String, Window> windows = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, Kind> kinds = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
-
-    /** A second of one kind. */
-    private static final class Window {
-        long beganNanos;
-        int taken;
-        long leftOut;
-    }
 
     LineBudget(LongSupplier nanos) {
         this.nanos = nanos;
@@ -34,30 +29,15 @@ final class LineBudget {
 
     /** How many lines of this kind were left out before this one, or {@link #REFUSED}. */
     long take(@Nullable String kind) {
-        Window window = window(String.valueOf(kind));
-        long now = nanos.getAsLong();
-        synchronized (window) {
-            if (window.taken == 0 || now - window.beganNanos >= SECOND_NANOS) {
-                window.beganNanos = now;
-                window.taken = 0;
-            }
-            if (window.taken == PER_SECOND_MAX) {
-                window.leftOut++;
-                return REFUSED;
-            }
-            window.taken++;
-            long leftOut = window.leftOut;
-            window.leftOut = 0;
-            return leftOut;
+        String name = String.valueOf(kind);
+        Kind budget =
+                kinds.computeIfAbsent(
+                        kinds.size() < KINDS_MAX || kinds.containsKey(name) ? name : "",
+                        _ -> new Kind(new RateLimiter(PER_SECOND_MAX), new AtomicLong()));
+        if (budget.rate.tryAcquire(nanos.getAsLong())) {
+            return budget.suppressed.getAndSet(0);
         }
-    }
-
-    private Window window(String kind) {
-        Window known = windows.get(kind);
-        if (known != null) {
-            return known;
-        }
-        String name = windows.size() < KINDS_MAX ? kind : "";
-        return windows.computeIfAbsent(name, _ -> new Window());
+        budget.suppressed.incrementAndGet();
+        return REFUSED;
     }
 }

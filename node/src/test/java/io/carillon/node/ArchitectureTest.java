@@ -235,6 +235,7 @@ final class ArchitectureTest {
                                                     resideInAnyPackage(
                                                             "io.carillon.api..",
                                                             "io.carillon.pem..",
+                                                            "io.carillon.timing..",
                                                             "io.carillon.text.."))));
 
     @ArchTest
@@ -248,6 +249,7 @@ final class ArchitectureTest {
                             "io.carillon.mqtt.codec..",
                             "io.carillon.node..",
                             "io.carillon.api.http..",
+                            "io.carillon.api.web..",
                             "io.carillon.api.server..",
                             "io.carillon.cluster.link.grpc..")
                     .should()

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.v1.ListRetainedResponse;
 import io.carillon.api.v1.PublishBatchResponse;
+import io.carillon.api.web.Responses;
 import io.grpc.Status;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;

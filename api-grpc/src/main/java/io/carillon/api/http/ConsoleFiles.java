@@ -1,5 +1,6 @@
 package io.carillon.api.http;
 
+import io.carillon.api.web.Responses;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;

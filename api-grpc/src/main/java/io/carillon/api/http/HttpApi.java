@@ -3,6 +3,7 @@ package io.carillon.api.http;
 import io.carillon.api.access.ForwardingHeaders;
 import io.carillon.api.access.Login;
 import io.carillon.api.access.TrustedProxies;
+import io.carillon.timing.RateLimiter;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
@@ -17,6 +18,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,7 +45,7 @@ final class HttpApi {
 
     private final int bodyBytesMax;
     private final Semaphore bodies;
-    private final RequestRate rate;
+    private final RateLimiter rate;
     private final TrustedProxies proxies;
     private final Map<String, ServerMethodDefinition<?, ?>> calls = new HashMap<>();
     private final List<Route> routes;
@@ -52,7 +54,7 @@ final class HttpApi {
         this.bodyBytesMax = settings.bodyBytesMax();
         this.bodies = new Semaphore(Math.max(BODIES_BYTES, bodyBytesMax));
         this.proxies = settings.proxies();
-        this.rate = new RequestRate(settings.requestRate());
+        this.rate = new RateLimiter(settings.requestRate(), settings.requestRate(), 1 << 12);
         for (ServerServiceDefinition service : services) {
             for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
                 String name = method.getMethodDescriptor().getFullMethodName();
@@ -72,7 +74,14 @@ final class HttpApi {
         InetSocketAddress peer = exchange.connection().remote();
         Metadata credentials = credentials(request.headers());
         try {
-            rate.count(proxies.client(peer, credentials).getAddress(), System.nanoTime());
+            InetAddress client = proxies.client(peer, credentials).getAddress();
+            if (!rate.tryAcquire(client, System.nanoTime())) {
+                throw new Problem(
+                        Status.Code.RESOURCE_EXHAUSTED,
+                        "too many requests from "
+                                + client.getHostAddress()
+                                + "; retry later, or raise admin.http.requestRate");
+            }
             Url url = Url.of(request.uri());
             Optional<Route> route = route(request.method(), url.path());
             if (route.isEmpty()) {

@@ -1,18 +1,16 @@
 package io.carillon.api.http;
 
 import io.carillon.api.access.Login;
+import io.carillon.api.web.HttpServers;
 import io.grpc.ServerServiceDefinition;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.HttpDecoderConfig;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -25,9 +23,6 @@ import org.slf4j.LoggerFactory;
 /** The socket of the JSON API and the console. Any thread. */
 public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.api.server");
-
-    /** Room for the longest topic of the defaults, with each byte percent-encoded. */
-    private static final int HEAD_BYTES_MAX = 16 << 10;
 
     private final Channel socket;
     private final boolean secure;
@@ -61,28 +56,7 @@ public final class HttpListener implements AutoCloseable {
                                 ChannelOption.RECVBUF_ALLOCATOR,
                                 new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(1))
                         .childHandler(
-                                new ChannelInitializer<>() {
-                                    @Override
-                                    protected void initChannel(Channel connection) {
-                                        tls.ifPresent(
-                                                context ->
-                                                        connection
-                                                                .pipeline()
-                                                                .addLast(
-                                                                        context.newHandler(
-                                                                                connection
-                                                                                        .alloc())));
-                                        HttpDecoderConfig limits =
-                                                new HttpDecoderConfig()
-                                                        .setMaxInitialLineLength(HEAD_BYTES_MAX)
-                                                        .setMaxHeaderSize(HEAD_BYTES_MAX);
-                                        connection
-                                                .pipeline()
-                                                .addLast(
-                                                        new HttpServerCodec(limits),
-                                                        new HttpConnection(connection, api::serve));
-                                    }
-                                })
+                                HttpServers.pipeline(tls, c -> new HttpConnection(c, api::serve)))
                         .register()
                         .awaitUninterruptibly();
         if (bound.isSuccess()) {

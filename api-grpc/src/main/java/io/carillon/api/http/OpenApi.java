@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.carillon.api.http.Route.Form;
 import io.carillon.api.v1.PublishBatchResponse;
+import io.carillon.api.web.Responses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,14 +6,13 @@ import io.carillon.api.access.Login;
 import io.carillon.api.access.TokenFile;
 import io.carillon.api.http.HttpListener;
 import io.carillon.api.http.HttpSettings;
+import io.carillon.api.web.HttpServers;
 import io.carillon.pem.LoadedCertificates;
 import io.grpc.BindableService;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -99,11 +98,7 @@ public final class AdminServer implements AutoCloseable {
         Services services = new Services(control, nodeServices, login, counts);
         ExecutorService calls =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("admin-", 0).factory());
-        EventLoopGroup loop =
-                new MultiThreadIoEventLoopGroup(
-                        1,
-                        Thread.ofPlatform().name("admin-io").daemon().factory(),
-                        NioIoHandler.newFactory());
+        EventLoopGroup loop = HttpServers.newLoop("admin-io");
         NioServerSocketChannel socket = new NioServerSocketChannel();
 
         try {
@@ -124,7 +119,7 @@ public final class AdminServer implements AutoCloseable {
                             .addServices(services.behind(socket, entrance));
             return new AdminServer(server.build().start(), loop, certificates, calls, services);
         } catch (IOException e) {
-            stop(loop);
+            HttpServers.stop(loop);
             calls.shutdown();
             throw e;
         }
@@ -170,12 +165,7 @@ public final class AdminServer implements AutoCloseable {
             server.shutdownNow();
             Thread.currentThread().interrupt();
         }
-        stop(loop);
+        HttpServers.stop(loop);
         calls.shutdown();
-    }
-
-    private static void stop(EventLoopGroup loop) {
-        loop.shutdownGracefully(0, STOP_SECONDS_MAX, TimeUnit.SECONDS)
-                .awaitUninterruptibly(STOP_SECONDS_MAX, TimeUnit.SECONDS);
     }
 }

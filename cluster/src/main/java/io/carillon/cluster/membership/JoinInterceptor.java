@@ -1,6 +1,7 @@
 package io.carillon.cluster.membership;
 
 import com.hazelcast.nio.MemberSocketInterceptor;
+import io.carillon.timing.ThrottledLog;
 import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.net.Socket;
@@ -22,7 +23,7 @@ final class JoinInterceptor implements MemberSocketInterceptor {
     private static final int GREETING_MILLIS_MAX = 2_000;
 
     private final Greeting own;
-    private final ThrottledLog seldom = new ThrottledLog(System::nanoTime);
+    private final ThrottledLog seldom = new ThrottledLog();
 
     JoinInterceptor(Greeting own) {
         this.own = own;
@@ -77,7 +78,7 @@ final class JoinInterceptor implements MemberSocketInterceptor {
     }
 
     private void say(String text) {
-        if (seldom.isDue(text)) {
+        if (seldom.isDue(text, System.nanoTime())) {
             LOG.warn("{}", text);
         }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.timing.ThrottledLog;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -106,12 +107,12 @@ class JoinInterceptorTest {
     @Test
     void whatLastsIsSaidOnceAMinute() {
         long[] now = {0};
-        ThrottledLog seldom = new ThrottledLog(() -> now[0]);
-        assertTrue(seldom.isDue("a"));
-        assertFalse(seldom.isDue("a"));
-        assertTrue(seldom.isDue("b"));
+        ThrottledLog seldom = new ThrottledLog();
+        assertTrue(seldom.isDue("a", now[0]));
+        assertFalse(seldom.isDue("a", now[0]));
+        assertTrue(seldom.isDue("b", now[0]));
         now[0] = TimeUnit.SECONDS.toNanos(60);
-        assertTrue(seldom.isDue("a"));
+        assertTrue(seldom.isDue("a", now[0]));
     }
 
     private static Greeting greeting(String cluster, int number) {

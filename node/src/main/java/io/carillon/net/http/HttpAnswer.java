@@ -1,12 +1,10 @@
 package io.carillon.net.http;
 
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.carillon.api.web.Responses;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 
 /** The response to a request. */
@@ -19,18 +17,11 @@ record HttpAnswer(int status, String contentType, String body) {
 
     /** As it is sent; the codec leaves the body out where HEAD asked. */
     FullHttpResponse toResponse(boolean keepAlive) {
-        FullHttpResponse response =
-                new DefaultFullHttpResponse(
-                        HttpVersion.HTTP_1_1,
-                        HttpResponseStatus.valueOf(status),
-                        Unpooled.copiedBuffer(body, StandardCharsets.UTF_8));
-        response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, contentType)
-                .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        var response = Responses.of(HttpResponseStatus.valueOf(status), contentType, bytes);
         if (status == METHOD_NOT_ALLOWED) {
             response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
         }
-        HttpUtil.setContentLength(response, response.content().readableBytes());
         HttpUtil.setKeepAlive(response, keepAlive);
         return response;
     }

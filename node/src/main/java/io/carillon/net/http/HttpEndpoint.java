@@ -1,21 +1,19 @@
 package io.carillon.net.http;
 
+import io.carillon.api.web.HttpServers;
 import io.carillon.config.schema.BindAddress;
 import io.carillon.metrics.Readiness;
 import io.carillon.net.listen.limit.WaitingConnections;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.HttpServerCodec;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -54,11 +52,7 @@ public final class HttpEndpoint implements AutoCloseable {
             Supplier<List<String>> standing,
             Readiness readiness)
             throws IOException {
-        EventLoopGroup loop =
-                new MultiThreadIoEventLoopGroup(
-                        1,
-                        Thread.ofPlatform().name("http-", 0).daemon().factory(),
-                        NioIoHandler.newFactory());
+        EventLoopGroup loop = HttpServers.newLoop("http-0");
         ThreadPoolExecutor pages =
                 new ThreadPoolExecutor(
                         1,
@@ -77,14 +71,9 @@ public final class HttpEndpoint implements AutoCloseable {
                         .channel(NioServerSocketChannel.class)
                         .option(ChannelOption.SO_BACKLOG, BACKLOG)
                         .childHandler(
-                                new ChannelInitializer<Channel>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        channel.pipeline()
-                                                .addLast(new HttpServerCodec())
-                                                .addLast(new HttpConnection(health, page, waiting));
-                                    }
-                                })
+                                HttpServers.pipeline(
+                                        Optional.empty(),
+                                        _ -> new HttpConnection(health, page, waiting)))
                         .bind(bind.toSocketAddress())
                         .awaitUninterruptibly();
         HttpEndpoint endpoint = new HttpEndpoint(loop, pages, bound.channel());
@@ -115,7 +104,6 @@ public final class HttpEndpoint implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        loop.shutdownGracefully(0, STOP_SECONDS_MAX, TimeUnit.SECONDS)
-                .awaitUninterruptibly(STOP_SECONDS_MAX, TimeUnit.SECONDS);
+        HttpServers.stop(loop);
     }
 }

@@ -13,6 +13,7 @@ import io.carillon.net.sn.codec.SnDecoder;
 import io.carillon.net.sn.codec.SnEncoder;
 import io.carillon.net.sn.codec.SnPacket;
 import io.carillon.net.sn.codec.SnTopic;
+import io.carillon.timing.RateLimiter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -52,7 +53,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     private final BanCheck banCheck;
     private final Codec codec;
     private final TopicTable.Predefined predefined;
-    private final DatagramRate rate;
+    private final RateLimiter rate;
     private final Map<Peer, SnClient> clients = new HashMap<>();
     private final Map<String, SnClient> byId = new HashMap<>();
 
@@ -88,7 +89,8 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         this.banCheck = banCheck;
         this.codec = new Codec(clock);
         this.predefined = TopicTable.Predefined.of(settings.predefinedTopics());
-        this.rate = new DatagramRate(settings.datagramRateMax(), settings.addresses());
+        this.rate =
+                new RateLimiter(settings.datagramRateMax(), settings.datagramRateMax(), 1 << 14);
     }
 
     @Override
@@ -131,7 +133,10 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
     protected void channelRead0(ChannelHandlerContext context, DatagramPacket datagram) {
         counts.received().increment();
         InetSocketAddress sender = datagram.sender();
-        if (!rate.admits(sender.getAddress(), deliveryLoop().loop().ticker().nanoTime())) {
+        if (settings.datagramRateMax() > 0
+                && !rate.tryAcquire(
+                        settings.addresses().of(sender.getAddress()).address(),
+                        deliveryLoop().loop().ticker().nanoTime())) {
             counts.overRate().increment();
             return;
         }

@@ -3,21 +3,18 @@ package io.carillon.net.subscribe;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.RouteBarrier;
 import io.carillon.record.RetainedRow;
-import io.carillon.retain.MissedTopics;
+import io.carillon.retain.RetainedLookups;
+import io.carillon.retain.RetainedLookups.Lookup;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RetainedSource;
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,29 +27,13 @@ public final class RetainedFeed {
     /** So many messages may wait in the session for more retained ones to be added. */
     public static final int WAITING_MAX = 64;
 
-    /**
-     * Topics of which a newer message was delivered already; if there are more, all is read anew.
-     */
-    private static final int SEEN_MAX = 1_024;
-
     private final ClientConnection connection;
     private final List<RetainedSource> sources;
     private final RouteBarrier stored;
     private final TransientSubscriber session;
 
-    /** Subscriptions whose turn has not come, by filter. */
-    private final LinkedHashMap<String, Subscription> waiting = new LinkedHashMap<>(0);
-
-    private final Set<Topic> seen = new HashSet<>(0);
-
-    private final MissedTopics missed = new MissedTopics();
-
-    // For the subscription at hand.
-    private @Nullable Subscription subscription;
-
-    /** What is looked up for it: its filter, or a topic that was missed. */
-    private @Nullable TopicFilter filter;
-
+    private final RetainedLookups lookups = new RetainedLookups();
+    private @Nullable Lookup lookup;
     private final Queue<RetainedSource> sourcesLeft = new ArrayDeque<>(2);
     private @Nullable RetainedSource source;
     private @Nullable RetainedQuery query;
@@ -88,36 +69,21 @@ public final class RetainedFeed {
 
     /** Looks up what is retained for a subscription, after those that wait. */
     void add(Subscription added) {
-        waiting.put(added.filter().text(), added);
+        lookups.add(added);
     }
 
-    /**
-     * A message that is published with the retain flag reaches the client by itself: an older one
-     * that was read in between must not follow it.
-     */
     void seen(Topic topic) {
-        if (subscription == null) {
-            return;
+        if (lookup != null && !lookups.supersede(topic, RetainedLookups.TOPICS_MAX)) {
+            reread();
         }
-        if (seen.size() == SEEN_MAX) {
-            readAnew();
-        }
-        seen.add(topic);
     }
 
-    /**
-     * A message that is published with the retain flag was dropped, as the client is slow: it gets
-     * what is retained there once it takes more.
-     */
     void missed(Topic topic) {
-        if (!missed.add(topic)) {
-            MissedTopics.forRetained(session.subscriptions()).forEach(this::add);
-        }
+        lookups.missed(topic, session.subscriptions());
     }
 
     /** Whatever was read may be old: the rest is read again once it holds what was delivered. */
-    private void readAnew() {
-        seen.clear();
+    private void reread() {
         rows = List.<RetainedRow>of().iterator();
         ahead = null;
         if (asked != null) {
@@ -143,13 +109,13 @@ public final class RetainedFeed {
     /** Goes on as far as there is room. */
     void sendNext() {
         while (session.hasRoom()) {
-            Subscription current = subscription;
+            Lookup current = lookup;
             if (current == null) {
                 if (reading || !begin()) { // a page for the one before may still come
                     return;
                 }
-            } else if (!session.subscribed(current.filter().text())) {
-                subscription = null;
+            } else if (!session.subscribed(current.subscription().filter().text())) {
+                lookup = null;
                 ahead = null;
             } else if (rows.hasNext()) {
                 deliver(rows.next(), current);
@@ -164,27 +130,12 @@ public final class RetainedFeed {
     }
 
     private boolean begin() {
-        if (!waiting.isEmpty()) {
-            Subscription next = waiting.pollFirstEntry().getValue();
-            begin(next, next.filter());
-            return true;
-        }
-        if (missed.isEmpty()) {
-            return false; // nearly always, and once for each acknowledgement
-        }
-        MissedTopics.Wanted next = missed.poll(session.subscriptions());
+        Lookup next = lookups.isEmpty() ? null : lookups.poll(session.subscriptions());
         if (next == null) {
-            return false;
+            return false; // the common case: this runs for each acknowledgement
         }
-        begin(next.subscription(), next.filter());
-        readOnceStored();
-        return true;
-    }
-
-    private void begin(Subscription next, TopicFilter lookedUp) {
-        subscription = next;
-        filter = lookedUp;
-        seen.clear();
+        lookup = next;
+        lookups.clearSuperseded();
         sourcesLeft.clear();
         sourcesLeft.addAll(sources);
         source = null;
@@ -192,24 +143,28 @@ public final class RetainedFeed {
         asked = null;
         delivered = null;
         rows = List.<RetainedRow>of().iterator();
+        if (next.missed()) {
+            readOnceStored();
+        }
+        return true;
     }
 
-    private void deliver(RetainedRow row, Subscription to) {
+    private void deliver(RetainedRow row, Lookup to) {
         delivered = row.message().topic();
-        if (!seen.contains(row.message().topic())) {
-            boolean asNew = to.filter().equals(filter);
-            session.deliverRetained(row.message(), row.qos(), to, asNew);
+        if (!lookups.isSuperseded(row.message().topic())) {
+            boolean asNew = to.subscription().filter().equals(to.filter());
+            session.deliverRetained(row.message(), row.qos(), to.subscription(), asNew);
         }
     }
 
     private void readOn() {
         if (query == null) {
             source = sourcesLeft.poll();
-            if (source == null || filter == null) {
-                subscription = null;
+            if (source == null || lookup == null) {
+                lookup = null;
                 return;
             }
-            query = source.retained(filter);
+            query = source.retained(lookup.filter());
             asked = null;
             delivered = null;
         }
@@ -235,7 +190,7 @@ public final class RetainedFeed {
             return;
         }
         reading = false;
-        if (subscription != null) {
+        if (lookup != null) {
             ahead = page;
         }
         sendNext();

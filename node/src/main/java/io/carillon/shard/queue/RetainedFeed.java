@@ -4,11 +4,11 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Author;
 import io.carillon.record.Queued;
 import io.carillon.record.RetainedRow;
-import io.carillon.retain.MissedTopics;
+import io.carillon.retain.RetainedLookups;
+import io.carillon.retain.RetainedLookups.Lookup;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.Publication;
@@ -19,10 +19,7 @@ import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.topic.TopicSets;
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class RetainedFeed implements Client.Feed {
     private static final long RETRY_MILLIS = 100;
 
-    /** Topics of which a newer message was queued already; if there are more, all is read anew. */
-    private static final int SEEN_MAX = 1_024;
-
     /** Few while a client is away that may never come back. */
     private static final int SEEN_AWAY_MAX = 32;
 
@@ -43,13 +37,8 @@ public final class RetainedFeed implements Client.Feed {
     private final Client client;
     private final DurableSession session;
     private final SendScheduler scheduler;
-    private final ArrayDeque<Subscription> subscriptions = new ArrayDeque<>();
-    private final Set<Topic> seen = new HashSet<>(0);
-    private final MissedTopics missed = new MissedTopics();
-
-    /** The topic that is looked up, if the client has missed it; else the whole subscription is. */
-    private @Nullable TopicFilter missedTopic;
-
+    private final RetainedLookups lookups = new RetainedLookups();
+    private @Nullable Lookup lookup;
     private @Nullable RetainedQuery query;
     private boolean reading;
 
@@ -77,60 +66,39 @@ public final class RetainedFeed implements Client.Feed {
 
     /** What comes for a filter begins anew if it was under way. */
     public void add(List<Subscription> more) {
-        Subscription first = subscriptions.peek();
-        for (Subscription subscription : more) {
-            subscriptions.removeIf(
-                    each -> each.filter().text().equals(subscription.filter().text()));
-            subscriptions.add(subscription);
-        }
-        if (!isNext(first)) {
-            beginAnew();
+        for (Subscription added : more) {
+            lookups.add(added);
+            if (lookup != null && filterOf(lookup).equals(added.filter().text())) {
+                reset();
+            }
         }
         resume();
     }
 
-    /**
-     * A message that is published with the retain flag has reached the session by itself: an older
-     * one that was read in between must not follow it.
-     */
     @Override
     public void seen(Topic topic) {
-        if (subscriptions.isEmpty()) {
-            return;
-        }
-        if (seen.size()
-                >= (reading || client.isConnected() || client.sink() != null
-                        ? SEEN_MAX
-                        : SEEN_AWAY_MAX)) {
-            seen.clear();
-            outdated = true;
-        }
-        seen.add(topic);
+        boolean active = reading || client.isConnected() || client.sink() != null;
+        int max = active ? RetainedLookups.TOPICS_MAX : SEEN_AWAY_MAX;
+        outdated |= lookup != null && !lookups.supersede(topic, max);
     }
 
-    /**
-     * A message that is published with the retain flag was dropped, as the client is slow: it gets
-     * what is retained there once it takes more.
-     */
     @Override
     public void missed(Topic topic) {
-        if (!missed.add(topic)) {
-            add(MissedTopics.forRetained(session.subscriptions().values()));
-        }
+        lookups.missed(topic, session.subscriptions().values());
     }
 
     /** Goes on if there is something to read and room for it. */
     @Override
     public void resume() {
-        Subscription subscription = next();
+        Lookup current = next();
         if (reading) {
             return;
         }
-        if (subscription == null) {
+        if (current == null) {
             client.feed = null;
             return;
         }
-        if (!hasRoom()) {
+        if (!hasRoom(current)) {
             return;
         }
         reading = true;
@@ -143,56 +111,50 @@ public final class RetainedFeed implements Client.Feed {
             shard.routeAnnouncer().await(shard.number(), () -> shard.later(this::retry));
             return;
         }
-        TopicFilter filter = missedTopic == null ? subscription.filter() : missedTopic;
-        RetainedQuery asked = query == null ? shard.retained().retained(filter) : query;
-        shard.retained().read(asked, page -> shard.later(() -> take(page, asked, subscription)));
+        RetainedQuery asked = query == null ? shard.retained().retained(current.filter()) : query;
+        shard.retained().read(asked, page -> shard.later(() -> take(page, asked, current)));
     }
 
     /** What was missed is not to wait in the queue instead, as more would behind it. */
-    private boolean hasRoom() {
+    private boolean hasRoom(Lookup current) {
         ClientChannel channel = client.channel;
         return session.outbox().hasRoom()
-                && (missedTopic == null || channel != null && !channel.congested());
+                && (!current.missed() || channel != null && !channel.congested());
     }
 
     /** The first one that the client has not taken back [MQTT-3.10.4-2] [MQTT3-3.10.4-2]. */
-    private @Nullable Subscription next() {
-        Subscription next = subscriptions.peek();
-        while (next != null && !session.subscriptions().containsKey(next.filter().text())) {
-            finish();
-            next = subscriptions.peek();
+    private @Nullable Lookup next() {
+        while (lookup == null || !session.subscriptions().containsKey(filterOf(lookup))) {
+            if (lookup != null) {
+                finish(lookup);
+            }
+            lookup = lookups.poll(session.subscriptions().values());
+            if (lookup == null) {
+                return null;
+            }
+            outdated |= lookup.missed(); // it may not be retained yet
         }
-        if (next == null && !missed.isEmpty()) {
-            lookUpMissed();
-            next = subscriptions.peek();
-        }
-        return next;
+        return lookup;
     }
 
-    private void finish() {
-        Subscription finished = subscriptions.remove();
+    private static String filterOf(Lookup lookup) {
+        return lookup.subscription().filter().text();
+    }
+
+    private void finish(Lookup finished) {
         SinkQueue sink = client.sink();
         if (sink != null) {
-            sink.covered.add(finished.filter());
+            sink.covered.add(finished.subscription().filter());
         }
-        beginAnew();
+        reset();
     }
 
-    private void lookUpMissed() {
-        MissedTopics.Wanted next = missed.poll(session.subscriptions().values());
-        if (next != null) {
-            subscriptions.add(next.subscription());
-            missedTopic = next.filter();
-            outdated = true; // it may not be retained yet
-        }
-    }
-
-    private void beginAnew() {
+    private void reset() {
         if (client.sink() == null) { // a sink gets a message once, whichever filter finds it
-            seen.clear();
+            lookups.clearSuperseded();
         }
         query = null;
-        missedTopic = null;
+        lookup = null;
     }
 
     private void retry() {
@@ -206,45 +168,42 @@ public final class RetainedFeed implements Client.Feed {
         return session.ended() || !shard.journal().isOpen();
     }
 
-    private void take(RetainedPage page, RetainedQuery asked, Subscription subscription) {
+    @SuppressWarnings("ReferenceEquality") // the client may have repeated the subscription
+    private void take(RetainedPage page, RetainedQuery asked, Lookup current) {
         reading = false;
         if (isOver()) {
             return;
         }
-        if (isNext(subscription) && !outdated) {
-            queue(page, asked, subscription);
+        if (next() == current && !outdated) {
+            queue(page, asked, current);
         }
         resume();
     }
 
-    @SuppressWarnings("ReferenceEquality") // the client may have subscribed anew to the same
-    private boolean isNext(@Nullable Subscription subscription) {
-        return next() == subscription;
-    }
-
-    private void queue(RetainedPage page, RetainedQuery asked, Subscription subscription) {
+    private void queue(RetainedPage page, RetainedQuery asked, Lookup current) {
         query = asked;
         for (RetainedRow row : page.rows()) {
             if (!session.outbox().hasRoom() || !shard.journal().takesMore()) {
                 return; // the rest is read again when there is room
             }
-            if (!seen.contains(row.message().topic())) {
-                queue(row, subscription);
+            if (!lookups.isSuperseded(row.message().topic())) {
+                queue(row, current);
             }
             query = asked.continueAfter(row.message().topic());
         }
         query = page.next();
         if (query == null) {
-            finish();
+            finish(current);
         }
     }
 
-    private void queue(RetainedRow row, Subscription subscription) {
+    private void queue(RetainedRow row, Lookup current) {
         SinkQueue sink = client.sink();
         if (sink != null) {
             queue(row, sink);
             return;
         }
+        Subscription subscription = current.subscription();
         QoS qos = row.qos().min(subscription.options().maximumQos());
         if (!qos.acknowledged() && !client.isConnected() && !shard.settings().qos0WhileOffline()) {
             shard.metrics().droppedOffline.increment();
@@ -258,7 +217,7 @@ public final class RetainedFeed implements Client.Feed {
                                 row.message(),
                                 qos,
                                 // [MQTT3-3.3.1-8] if it comes by a new subscription
-                                missedTopic == null || subscription.options().retainAsPublished(),
+                                !current.missed() || subscription.options().retainAsPublished(),
                                 identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier},
                                 null,
                                 new ClientEffects(shard, client));

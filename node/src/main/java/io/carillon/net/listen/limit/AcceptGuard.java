@@ -1,6 +1,7 @@
 package io.carillon.net.listen.limit;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.timing.ThrottledLog;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.TimeUnit;
@@ -17,12 +18,10 @@ import org.slf4j.LoggerFactory;
 public final class AcceptGuard extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
     private static final long PAUSE_MILLIS = 1_000;
-    private static final long LOG_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final String listener;
     private final LongAdder failures;
-    private boolean logged;
-    private long loggedAtNanos;
+    private final ThrottledLog line = new ThrottledLog();
 
     public AcceptGuard(String listener, LongAdder failures) {
         this.listener = listener;
@@ -38,10 +37,7 @@ public final class AcceptGuard extends ChannelInboundHandlerAdapter {
                         () -> context.channel().config().setAutoRead(true),
                         PAUSE_MILLIS,
                         TimeUnit.MILLISECONDS);
-        long now = System.nanoTime();
-        if (!logged || now - loggedAtNanos >= LOG_EVERY_NANOS) {
-            logged = true;
-            loggedAtNanos = now;
+        if (line.isDue()) {
             LOG.warn(
                     "listener {} cannot accept connections: {}; it pauses for a second after each"
                             + " failure. If files are the cause, raise the limit of open files"

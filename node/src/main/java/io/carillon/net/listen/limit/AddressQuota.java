@@ -5,7 +5,7 @@ import io.carillon.address.Network;
 import io.carillon.loop.AnyThread;
 import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.ContinuedChannel;
-import io.carillon.net.listen.channel.ThrottledLog;
+import io.carillon.timing.ThrottledLog;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

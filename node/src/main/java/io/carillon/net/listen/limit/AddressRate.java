@@ -3,46 +3,26 @@ package io.carillon.net.listen.limit;
 import io.carillon.address.AddressGroups;
 import io.carillon.loop.AnyThread;
 import io.carillon.net.listen.channel.ListenLimits;
-import io.carillon.net.listen.channel.ThrottledLog;
+import io.carillon.timing.RateLimiter;
+import io.carillon.timing.ThrottledLog;
 import java.net.InetAddress;
-import java.nio.ByteBuffer;
-import java.security.SecureRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Lets an address connect so many times a second. Source: the generic cell rate algorithm (ITU-T
- * I.371, Annex A).
- *
- * <p>Memory is fixed, 512 KiB: a cell says until when its rate is used up. Addresses that share a
- * cell share their rate; nobody can choose with whom.
- */
+/** Limits how often an address may connect, in 512 KiB of memory. */
 @AnyThread
 public final class AddressRate {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net.listen");
-    private static final int CELL_BITS = 16;
-    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    private final AtomicLongArray usedUntil = new AtomicLongArray(1 << CELL_BITS);
-    private final long begun = System.nanoTime();
     private final AddressGroups groups;
-    private final long costNanos;
-    private final long burstNanos;
-    private final long key;
-    private final long factor;
+    private final RateLimiter limiter;
     private final ThrottledLog line = new ThrottledLog();
 
     /** So many a second, of which so many may come at once. */
     AddressRate(int perSecond, int burst, AddressGroups groups) {
         this.groups = groups;
-        this.costNanos = SECOND / perSecond;
-        this.burstNanos = costNanos * burst;
-        SecureRandom random = new SecureRandom();
-        this.key = random.nextLong();
-        this.factor = random.nextLong() | 1;
+        this.limiter = new RateLimiter(perSecond, burst, 1 << 16);
     }
 
     /** That of the limits; null if they have none. */
@@ -57,13 +37,12 @@ public final class AddressRate {
 
     /** True if a connection would be one too many. Counts nothing. */
     public boolean isUsedUp(InetAddress address) {
-        long now = System.nanoTime() - begun;
-        return usedUntil.get(cell(address)) - now > burstNanos - costNanos;
+        return limiter.isExhausted(groups.of(address).address(), System.nanoTime());
     }
 
     /** Counts a connection; false if it is one too many. */
     public boolean admits(InetAddress address) {
-        boolean admitted = admits(address, System.nanoTime() - begun);
+        boolean admitted = admits(address, System.nanoTime());
         if (!admitted && line.isDue()) {
             LOG.warn(
                     "{} connects more often than mqtt.connectionRate allows, and is closed at once;"
@@ -74,27 +53,6 @@ public final class AddressRate {
     }
 
     boolean admits(InetAddress address, long nowNanos) {
-        int cell = cell(address);
-        while (true) {
-            long until = usedUntil.get(cell);
-            long next = Math.max(until, nowNanos) + costNanos;
-            if (next - nowNanos > burstNanos) {
-                return false;
-            }
-            if (usedUntil.compareAndSet(cell, until, next)) {
-                return true;
-            }
-        }
-    }
-
-    private int cell(InetAddress address) {
-        ByteBuffer bytes = ByteBuffer.wrap(groups.of(address).address().getAddress());
-        long mixed = key;
-        while (bytes.hasRemaining()) {
-            mixed = (mixed ^ bytes.getInt()) * factor;
-            mixed ^= mixed >>> 32;
-        }
-        mixed *= factor;
-        return (int) (mixed >>> Long.SIZE - CELL_BITS);
+        return limiter.tryAcquire(groups.of(address).address(), nowNanos);
     }
 }

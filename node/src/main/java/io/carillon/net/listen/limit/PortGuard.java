@@ -1,7 +1,7 @@
 package io.carillon.net.listen.limit;
 
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.listen.channel.ThrottledLog;
+import io.carillon.timing.ThrottledLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -3,7 +3,7 @@ package io.carillon.net.listen.limit;
 import io.carillon.address.AddressGroups;
 import io.carillon.address.Network;
 import io.carillon.loop.OnEventLoop;
-import io.carillon.net.listen.channel.ThrottledLog;
+import io.carillon.timing.ThrottledLog;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.HashMap;

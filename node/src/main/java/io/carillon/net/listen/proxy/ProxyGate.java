@@ -4,7 +4,7 @@ import io.carillon.address.Network;
 import io.carillon.config.listener.ProxyConfig;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.net.listen.channel.ClientAddress;
-import io.carillon.net.listen.channel.ThrottledLog;
+import io.carillon.timing.ThrottledLog;
 import io.netty.channel.Channel;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;

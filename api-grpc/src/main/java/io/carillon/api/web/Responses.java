@@ -1,4 +1,4 @@
-package io.carillon.api.http;
+package io.carillon.api.web;
 
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -12,10 +12,10 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 
 /** Answers with the headers that keep a browser from making more of them than they are. */
-final class Responses {
-    static final String JSON = "application/json";
-    static final String BYTES = "application/octet-stream";
-    static final String EVENTS = "text/event-stream";
+public final class Responses {
+    public static final String JSON = "application/json";
+    public static final String BYTES = "application/octet-stream";
+    public static final String EVENTS = "text/event-stream";
 
     /** Only the console's own files run, and only its toolkit's templates become markup. */
     private static final String POLICY =
@@ -25,7 +25,7 @@ final class Responses {
 
     private Responses() {}
 
-    static FullHttpResponse of(HttpResponseStatus status, String type, byte[] body) {
+    public static FullHttpResponse of(HttpResponseStatus status, String type, byte[] body) {
         FullHttpResponse response =
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(body));
@@ -33,7 +33,7 @@ final class Responses {
         return response;
     }
 
-    static HttpResponse events() {
+    public static HttpResponse events() {
         HttpResponse response =
                 new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         guard(response, EVENTS).set("x-accel-buffering", "no"); // or nginx holds events back
