@@ -53,23 +53,23 @@ public record CommandLine(
             Usage: carillon [--config FILE] [--set KEY=VALUE]...
 
               --config FILE     read the configuration from a YAML file
-              --set KEY=VALUE   set a key, such as node.dataDir=/var/lib/carillon; wins over all else
+              --set KEY=VALUE   override a key, such as node.dataDir=/var/lib/carillon
               --check           check the configuration and its files, then exit with 0 or 1
-              --print-config    print the configuration in force, secrets masked, then exit
+              --print-config    print the effective configuration, secrets masked, then exit
               --version         print the version, then exit
-              --help            print this, then exit
+              --help            print this help, then exit
 
               --recover-alone NODE,NODE...
-                                for a cluster that lost these nodes for good, and the majority of
-                                the copies of some shards with them: go on from what this node,
-                                which is stopped, has of those shards. WHAT ONLY THE OTHERS HAD IS
-                                LOST. Says what it would do; does it with --yes, then exits
-              --make-standalone take this node, which is stopped, out of its cluster with all that
-                                clients have left there: for when the other nodes have been retired.
-                                Says what it would do; does it with --yes, then exits
+                                disaster recovery after the permanent loss of these nodes: recover
+                                the shards that lost quorum from this stopped node's replicas.
+                                DATA THAT ONLY THE OTHER NODES HAD IS LOST.
+                                Prints the plan, applies it only with --yes, then exits
+              --make-standalone convert this stopped node to a standalone broker, keeping its data,
+                                after all other nodes have been decommissioned.
+                                Prints the plan, applies it only with --yes, then exits
 
             Each key is also an environment variable: node.dataDir is CARILLON_NODE_DATADIR.
-            conf/carillon.yaml names all keys. SIGTERM stops the broker in good order.
+            conf/carillon.yaml lists all keys. SIGTERM shuts the broker down gracefully.
             """;
 
     public CommandLine {

@@ -88,7 +88,7 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
             long before = text.substring(0, at).chars().filter(each -> each == '\n').count();
             problems.add(
                     Origin.file(fileName, (int) before + 1),
-                    "has a no-break space, as text of web pages does; type a blank in its place");
+                    "has a no-break space, probably pasted from a web page; replace it with a normal space");
         }
     }
 

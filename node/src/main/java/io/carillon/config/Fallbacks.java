@@ -60,7 +60,7 @@ final class Fallbacks {
     private static void bound(Values values, Key<Integer> key, long max) {
         if (values.get(key) > max) {
             Origin given = values.origin(key.path());
-            String remark = given + " has more than this node's memory allows";
+            String remark = given + " exceeds what this node's memory allows";
             values.put(new Setting(key.path(), key.type().format((int) max), new Origin(remark)));
         }
     }

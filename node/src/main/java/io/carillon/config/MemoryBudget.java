@@ -104,8 +104,8 @@ public record MemoryBudget(
 
     /** The division in words, in whole MiB. */
     String describe() {
-        return ("%d MiB = heap %d, network buffers %d, storage.blockCache %d,"
-                        + " storage.writeBuffers %d, code, threads and all else %d")
+        return ("%d MiB = heap %d, network buffers %d, storage.blockCache %d, storage.writeBuffers %d, code,"
+                        + " threads and other %d")
                 .formatted(
                         totalBytes / MIB,
                         heapBytes / MIB,
@@ -119,8 +119,8 @@ public record MemoryBudget(
     List<String> warnings() {
         if (totalBytes < TOTAL_BYTES_MIN) {
             return List.of(
-                    ("there are %d MiB of memory: with less than %d MiB the kernel may end this node"
-                                    + " when clients ask for much. Give it %d MiB more")
+                    ("only %d MiB of memory is available: below %d MiB this node may be OOM-killed under load."
+                                    + " Give it %d MiB more")
                             .formatted(
                                     totalBytes / MIB,
                                     TOTAL_BYTES_MIN / MIB,
@@ -128,9 +128,8 @@ public record MemoryBudget(
         }
         if (otherBytes() < FIXED_BYTES) {
             return List.of(
-                    ("memory is short: %s, which take %d; the kernel may end this node. Lower -Xmx,"
-                                    + " storage.blockCache or storage.writeBuffers, or give it %d"
-                                    + " MiB more")
+                    ("insufficient memory: %s, which need %d; this node may be OOM-killed. Lower -Xmx,"
+                                    + " storage.blockCache or storage.writeBuffers, or give it %d MiB more")
                             .formatted(
                                     describe(),
                                     FIXED_BYTES / MIB,

@@ -22,15 +22,15 @@ final class ReferenceFile {
             """
             # Carillon's configuration: every key, commented out, with its default.
             #
-            # To change one, remove the # before it and give the value:
+            # To change a key, uncomment it, set its value and start the broker with:
             #   bin/carillon --config conf/carillon.yaml
-            # Each key is also an option and a variable, and these win over the file:
-            #   --set node.dataDir=/var/lib/carillon      wins over
-            #   CARILLON_NODE_DATADIR=/var/lib/carillon   wins over this file
-            # Durations take ms, s, m, h or d; sizes take KiB, MiB, GiB or TiB, or are bytes.
-            # Lists are YAML lists, or have commas; an item of a YAML list may have one of its own.
-            # Paths start at the folder in which the broker is started, or with ~/ at your home.
-            # To check a file:
+            # Each key is also a command-line option and an environment variable:
+            #   --set node.dataDir=/var/lib/carillon      overrides the environment and this file
+            #   CARILLON_NODE_DATADIR=/var/lib/carillon   overrides this file
+            # Durations take ms, s, m, h or d. Sizes are bytes, or take KiB, MiB, GiB or TiB.
+            # Lists are YAML lists or comma-separated; use a YAML list if an item contains a comma.
+            # Paths are relative to the working directory; ~/ is your home directory.
+            # To validate a file:
             #   bin/carillon --config conf/carillon.yaml --check
             """;
 
@@ -128,7 +128,7 @@ final class ReferenceFile {
         try {
             return YamlWriter.value(key.type().parse(text), text);
         } catch (InvalidValue e) {
-            throw new IllegalStateException(key.path() + " has no good example", e);
+            throw new IllegalStateException(key.path() + " has no valid example", e);
         }
     }
 }

@@ -8,33 +8,29 @@ import java.util.stream.Stream;
 
 /** The numbers of a node, by the name under which they are shown. */
 public enum Metric {
-    CONNECTIONS(GAUGE, "connections", "Open connections, with or without a client let in"),
+    CONNECTIONS(
+            GAUGE,
+            "connections",
+            "Open connections, including those that have not completed CONNECT"),
     CONNECTIONS_OPENED(COUNTER, "connections.opened", "Connections accepted by listeners"),
-    CONNECTIONS_OVER_LIMIT(COUNTER, "connections.over.limit", "Connections refused: too many"),
+    CONNECTIONS_OVER_LIMIT(
+            COUNTER, "connections.over.limit", "Connections rejected by a connection limit"),
     CONNECTIONS_OVER_RATE(
             COUNTER,
             "connections.over.rate",
-            "Connections closed at once: too many a second from one address"),
-    ACCEPT_FAILURES(COUNTER, "accept.failures", "Times the system refused to accept a connection"),
+            "Connections closed by the per-address connection rate limit"),
+    ACCEPT_FAILURES(
+            COUNTER, "accept.failures", "Operating system errors while accepting connections"),
     TLS_FAILURES(COUNTER, "tls.failures", "TLS handshakes that failed"),
-    WEBSOCKET_REFUSALS(COUNTER, "websocket.refusals", "HTTP requests that opened no WebSocket"),
+    WEBSOCKET_REFUSALS(COUNTER, "websocket.refusals", "Failed WebSocket upgrade requests"),
     PROXY_REFUSALS(
             COUNTER, "proxy.refusals", "Connections without the PROXY header of a trusted proxy"),
 
     ADMIN_UNKNOWN(
-            COUNTER,
-            "admin.refused",
-            "cause",
-            "not-authenticated",
-            "Calls of the admin API that were refused"),
-    ADMIN_NOT_ALLOWED(
-            COUNTER,
-            "admin.refused",
-            "cause",
-            "not-allowed",
-            "Calls of the admin API that were refused"),
+            COUNTER, "admin.refused", "cause", "not-authenticated", "Rejected admin API calls"),
+    ADMIN_NOT_ALLOWED(COUNTER, "admin.refused", "cause", "not-allowed", "Rejected admin API calls"),
 
-    READY(GAUGE, "ready", "1 while /health/ready says so; else that says why not"),
+    READY(GAUGE, "ready", "1 while the node is ready; otherwise /health/ready reports the cause"),
     CERTIFICATE_EXPIRY(
             GAUGE,
             "certificate.expiry.timestamp.seconds",
@@ -43,26 +39,24 @@ public enum Metric {
     CLOCK_AHEAD(
             GAUGE,
             "clock.ahead.seconds",
-            "By how much the machine's clock is ahead of the time that deadlines go by, which all"
-                    + " nodes have; below 0 if it is behind"),
+            "Clock skew: the system clock minus the cluster time used for deadlines"),
 
     OVERLOAD(
             GAUGE,
             "overload",
-            "1 while new clients are refused since the node is overloaded, 2 while publishers are"
-                    + " not read from either"),
-    FLAPPING_BANS(COUNTER, "flapping.bans", "Client ids banned since they connected too often"),
+            "Overload level: 1 while new clients are rejected, 2 while publishers are also paused"),
+    FLAPPING_BANS(
+            COUNTER, "flapping.bans", "Client IDs banned for flapping (reconnecting too often)"),
 
-    CLIENTS_CONNECTED(GAUGE, "clients.connected", "Clients that are let in"),
+    CLIENTS_CONNECTED(GAUGE, "clients.connected", "Connected clients"),
     CONNECTS_ACCEPTED(COUNTER, "connects", "outcome", "accepted", "CONNECTs by outcome"),
     CONNECTS_REFUSED(COUNTER, "connects", "outcome", "refused", "CONNECTs by outcome"),
     CONNECT_TIMEOUTS(COUNTER, "connects", "outcome", "timeout", "CONNECTs by outcome"),
-    LOGINS_ACCEPTED(COUNTER, "logins", "outcome", "accepted", "Log-ins with a password by outcome"),
-    LOGINS_REMEMBERED(
-            COUNTER, "logins", "outcome", "remembered", "Log-ins with a password by outcome"),
-    LOGINS_REFUSED(COUNTER, "logins", "outcome", "refused", "Log-ins with a password by outcome"),
-    LOGINS_HELD_OFF(COUNTER, "logins", "outcome", "held-off", "Log-ins with a password by outcome"),
-    LOGINS_BUSY(COUNTER, "logins", "outcome", "busy", "Log-ins with a password by outcome"),
+    LOGINS_ACCEPTED(COUNTER, "logins", "outcome", "accepted", "Password logins by outcome"),
+    LOGINS_REMEMBERED(COUNTER, "logins", "outcome", "remembered", "Password logins by outcome"),
+    LOGINS_REFUSED(COUNTER, "logins", "outcome", "refused", "Password logins by outcome"),
+    LOGINS_HELD_OFF(COUNTER, "logins", "outcome", "held-off", "Password logins by outcome"),
+    LOGINS_BUSY(COUNTER, "logins", "outcome", "busy", "Password logins by outcome"),
     TAKEOVERS(COUNTER, "disconnects", "cause", "taken-over", "Clients disconnected by the broker"),
     KEEP_ALIVE_TIMEOUTS(
             COUNTER, "disconnects", "cause", "keep-alive", "Clients disconnected by the broker"),
@@ -83,34 +77,31 @@ public enum Metric {
     SLOW_READERS(
             COUNTER, "disconnects", "cause", "slow-reader", "Clients disconnected by the broker"),
 
-    BYTES_RECEIVED(COUNTER, "bytes", "direction", "received", "Bytes of MQTT"),
-    BYTES_SENT(COUNTER, "bytes", "direction", "sent", "Bytes of MQTT"),
+    BYTES_RECEIVED(COUNTER, "bytes", "direction", "received", "MQTT traffic in bytes"),
+    BYTES_SENT(COUNTER, "bytes", "direction", "sent", "MQTT traffic in bytes"),
     PACKETS_RECEIVED("All packets from clients"),
     PACKETS_SENT("All packets to clients"),
     PUBLISHES_RECEIVED("All PUBLISH packets from clients"),
     PUBLISHES_SENT("All PUBLISH packets to clients"),
     PUBLISH_BYTES_RECEIVED(
-            COUNTER, "publish.payload.bytes", "direction", "received", "Bytes of payload"),
-    PUBLISH_BYTES_SENT(COUNTER, "publish.payload.bytes", "direction", "sent", "Bytes of payload"),
+            COUNTER, "publish.payload.bytes", "direction", "received", "Payload bytes"),
+    PUBLISH_BYTES_SENT(COUNTER, "publish.payload.bytes", "direction", "sent", "Payload bytes"),
     PUBLISHES_NOT_AUTHORIZED(
-            COUNTER, "publishes.refused", "cause", "not-authorized", "PUBLISHes not accepted"),
+            COUNTER, "publishes.refused", "cause", "not-authorized", "Rejected PUBLISH packets"),
     PUBLISHES_POISON_TOPIC(
-            COUNTER, "publishes.refused", "cause", "poison-topic", "PUBLISHes not accepted"),
+            COUNTER, "publishes.refused", "cause", "poison-topic", "Rejected PUBLISH packets"),
     PUBLISHES_REFUSED(
-            COUNTER, "publishes.refused", "cause", "not-stored", "PUBLISHes not accepted"),
-    PUBLISHES_DUPLICATE(COUNTER, "publishes.duplicate", "Messages that a shard already had"),
-    PUBLISHERS_PAUSED(
-            COUNTER, "publishers.paused", "Times reading from a publisher stopped for a while"),
+            COUNTER, "publishes.refused", "cause", "not-stored", "Rejected PUBLISH packets"),
+    PUBLISHES_DUPLICATE(COUNTER, "publishes.duplicate", "Duplicate messages discarded by a shard"),
+    PUBLISHERS_PAUSED(COUNTER, "publishers.paused", "Times a publisher was paused by backpressure"),
     PUBLISHERS_THROTTLED(
-            COUNTER,
-            "publishers.throttled",
-            "Times it stopped since mqtt.publishRate was exceeded"),
+            COUNTER, "publishers.throttled", "Times a publisher was throttled by mqtt.publishRate"),
     SUBSCRIPTIONS_NOT_AUTHORIZED(
-            COUNTER, "subscriptions.refused", "cause", "not-authorized", "Refused subscriptions"),
+            COUNTER, "subscriptions.refused", "cause", "not-authorized", "Rejected subscriptions"),
     SUBSCRIPTIONS_NOT_SUPPORTED(
-            COUNTER, "subscriptions.refused", "cause", "not-supported", "Refused subscriptions"),
+            COUNTER, "subscriptions.refused", "cause", "not-supported", "Rejected subscriptions"),
     SUBSCRIPTIONS_TOO_MANY(
-            COUNTER, "subscriptions.refused", "cause", "too-many", "Refused subscriptions"),
+            COUNTER, "subscriptions.refused", "cause", "too-many", "Rejected subscriptions"),
 
     DROPPED_QUEUE_FULL(COUNTER, "dropped", "cause", "queue-full", "Messages not delivered"),
     DROPPED_EXPIRED(COUNTER, "dropped", "cause", "expired", "Messages not delivered"),
@@ -121,154 +112,179 @@ public enum Metric {
     DROPPED_OFFLINE(COUNTER, "dropped", "cause", "offline-qos0", "Messages not delivered"),
     DROPPED_NO_LEADER(COUNTER, "dropped", "cause", "no-leader-qos0", "Messages not delivered"),
 
-    MQTTSN_CLIENTS(GAUGE, "mqttsn.clients", "Clients of MQTT-SN, those that sleep included"),
-    MQTTSN_ASLEEP(GAUGE, "mqttsn.clients.asleep", "Clients of MQTT-SN that sleep"),
+    MQTTSN_CLIENTS(GAUGE, "mqttsn.clients", "MQTT-SN clients, including sleeping ones"),
+    MQTTSN_ASLEEP(GAUGE, "mqttsn.clients.asleep", "Sleeping MQTT-SN clients"),
     MQTTSN_RECEIVED(
             COUNTER, "mqttsn.datagrams", "direction", "received", "Datagrams of MQTT-SN listeners"),
     MQTTSN_SENT(COUNTER, "mqttsn.datagrams", "direction", "sent", "Datagrams of MQTT-SN listeners"),
-    MQTTSN_RESENT(
-            COUNTER, "mqttsn.retransmissions", "Packets of MQTT-SN sent again without an answer"),
-    MQTTSN_MALFORMED(COUNTER, "mqttsn.refused", "cause", "malformed", "Datagrams received in vain"),
+    MQTTSN_RESENT(COUNTER, "mqttsn.retransmissions", "Retransmitted MQTT-SN packets"),
+    MQTTSN_MALFORMED(
+            COUNTER, "mqttsn.refused", "cause", "malformed", "Discarded incoming datagrams"),
     MQTTSN_STRANGERS(
-            COUNTER, "mqttsn.refused", "cause", "not-connected", "Datagrams received in vain"),
-    MQTTSN_OVER_RATE(COUNTER, "mqttsn.refused", "cause", "rate", "Datagrams received in vain"),
+            COUNTER, "mqttsn.refused", "cause", "not-connected", "Discarded incoming datagrams"),
+    MQTTSN_OVER_RATE(COUNTER, "mqttsn.refused", "cause", "rate", "Discarded incoming datagrams"),
     MQTTSN_NOT_TAKEN(
-            COUNTER, "mqttsn.unsent", "Datagrams that the system did not take in time to send"),
+            COUNTER,
+            "mqttsn.unsent",
+            "Outgoing datagrams dropped because the socket was not writable"),
     MQTTSN_DISPLACED(
             COUNTER,
             "mqttsn.topics.displaced",
-            "Topic ids that went for others, as a client of MQTT-SN had too many"),
+            "Topic IDs evicted because an MQTT-SN client reached its limit"),
     MQTTSN_DROPPED(
             COUNTER,
             "mqttsn.dropped",
-            "Messages that a client of MQTT-SN had no room for or refused"),
+            "Messages that an MQTT-SN client rejected or had no buffer space for"),
 
-    SUBSCRIPTIONS(GAUGE, "subscriptions", "Subscriptions, shared ones included"),
+    SUBSCRIPTIONS(GAUGE, "subscriptions", "Subscriptions, including shared subscriptions"),
     SUBSCRIPTIONS_SHARED(GAUGE, "subscriptions.shared", "Shared subscriptions"),
-    SESSIONS(GAUGE, "sessions", "Durable sessions, their clients connected or not"),
+    SESSIONS(GAUGE, "sessions", "Durable (persistent) sessions, connected or offline"),
     SESSIONS_CONNECTED(GAUGE, "sessions.connected", "Durable sessions with a client connected"),
     SESSIONS_BYTES(
             GAUGE,
             "sessions.bytes",
-            "Bytes of memory that durable sessions take, about, as mqtt.sessions.maxBytes counts"
-                    + " them"),
+            "Estimated size of durable sessions, as counted for mqtt.sessions.maxBytes"),
     SESSIONS_REFUSED(
             COUNTER,
             "sessions.refused",
-            "New durable sessions refused for mqtt.sessions.maxBytes or maxBytesPerUser"),
-    SESSIONS_EXPIRED(COUNTER, "sessions.expired", "Durable sessions ended by their expiry"),
-    QUEUED(COUNTER, "queued", "Messages put into queues of durable sessions"),
-    QUEUE_MESSAGES(GAUGE, "queue.messages", "Messages that wait in queues of durable sessions"),
-    QUEUE_BYTES(GAUGE, "queue.bytes", "Bytes that wait in queues of durable sessions"),
+            "New durable sessions rejected by mqtt.sessions.maxBytes or maxBytesPerUser"),
+    SESSIONS_EXPIRED(COUNTER, "sessions.expired", "Expired durable sessions"),
+    QUEUED(COUNTER, "queued", "Messages enqueued for durable sessions"),
+    QUEUE_MESSAGES(GAUGE, "queue.messages", "Backlog: messages queued for durable sessions"),
+    QUEUE_BYTES(GAUGE, "queue.bytes", "Backlog: bytes queued for durable sessions"),
     QUEUE_OLDEST(
             GAUGE,
             "queue.oldest.seconds",
-            "How long the oldest of these messages has waited, since this node leads its session"),
+            "Age of the oldest queued message, at most the time since this node became its shard's leader"),
     IN_FLIGHT_DURABLE(
             GAUGE,
             "in.flight.messages",
             "session",
             "durable",
-            "QoS 1 and 2 messages that clients have not acknowledged"),
+            "In-flight QoS 1 and 2 messages: sent to clients but not yet acknowledged"),
     IN_FLIGHT_TRANSIENT(
             GAUGE,
             "in.flight.messages",
             "session",
             "transient",
-            "QoS 1 and 2 messages that clients have not acknowledged"),
-    WILLS(COUNTER, "wills", "Wills published"),
+            "In-flight QoS 1 and 2 messages: sent to clients but not yet acknowledged"),
+    WILLS(COUNTER, "wills", "Last will messages published"),
     RETAINED_MESSAGES(GAUGE, "retained.messages", "Retained messages"),
     RETAINED_BYTES(GAUGE, "retained.bytes", "Bytes of retained messages"),
 
     LOG_COMMITTED(COUNTER, "log.records", "Records made durable"),
-    LOG_SYNCS(COUNTER, "log.syncs", "Times the disk was waited for"),
-    LOG_UNCOMMITTED_BYTES(GAUGE, "log.uncommitted.bytes", "Bytes that wait to be durable"),
+    LOG_SYNCS(COUNTER, "log.syncs", "Disk syncs (fsync)"),
+    LOG_UNCOMMITTED_BYTES(GAUGE, "log.uncommitted.bytes", "Bytes written but not yet durable"),
 
-    STORE_FAILED(GAUGE, "store.failed", "1 once the store takes nothing more; the log says why"),
-    STORE_BYTES(GAUGE, "store.bytes", "Bytes that the store's files take, its log included"),
-    STORE_TABLE_BYTES(GAUGE, "store.table.bytes", "Bytes of the store's tables"),
-    STORE_MEMORY_BYTES(GAUGE, "store.memory.bytes", "Bytes that are in the store's log only"),
-    STORE_CACHE_BYTES(GAUGE, "store.cache.bytes", "Bytes of tables that are kept in memory"),
-    STORE_KEYS(GAUGE, "store.keys", "Keys in the store, about"),
-    STORE_COMPACTIONS(GAUGE, "store.compactions", "Compactions that run now"),
+    STORE_FAILED(
+            GAUGE,
+            "store.failed",
+            "1 after the store has failed and rejects writes; see the log for the cause"),
+    STORE_BYTES(GAUGE, "store.bytes", "Disk usage of the store, including its write-ahead log"),
+    STORE_TABLE_BYTES(GAUGE, "store.table.bytes", "Size of the store's table (SST) files"),
+    STORE_MEMORY_BYTES(
+            GAUGE,
+            "store.memory.bytes",
+            "Bytes not yet flushed from the write-ahead log to table files"),
+    STORE_CACHE_BYTES(GAUGE, "store.cache.bytes", "Bytes of table files cached in memory"),
+    STORE_KEYS(GAUGE, "store.keys", "Estimated number of keys in the store"),
+    STORE_COMPACTIONS(GAUGE, "store.compactions", "Running compactions"),
     STORE_COMPACTION_PENDING_BYTES(
-            GAUGE, "store.compaction.pending.bytes", "Bytes that compactions have yet to rewrite"),
-    STORE_WRITES_SLOWED(GAUGE, "store.writes.slowed", "1 while compactions hold writes back"),
-    STORE_WRITES_STOPPED(GAUGE, "store.writes.stopped", "1 while writes wait for compactions"),
-    DISK_FREE_BYTES(GAUGE, "disk.free.bytes", "Bytes that are free on the disk of the store"),
+            GAUGE, "store.compaction.pending.bytes", "Bytes pending compaction"),
+    STORE_WRITES_SLOWED(
+            GAUGE,
+            "store.writes.slowed",
+            "1 while writes are throttled because compaction is behind"),
+    STORE_WRITES_STOPPED(
+            GAUGE,
+            "store.writes.stopped",
+            "1 while writes are stalled until compaction catches up"),
+    DISK_FREE_BYTES(GAUGE, "disk.free.bytes", "Free space on the store's disk"),
     DISK_FREE_MIN_BYTES(
             GAUGE,
             "disk.free.min.bytes",
-            "storage.diskFreeMin: with less than that free, what must be stored is refused"),
+            "The value of storage.diskFreeMin: below it, messages that must be stored are rejected"),
     DISK_FULL(
             GAUGE,
             "disk.full",
-            "1 while messages can't be stored, as this node's disk or that of a node with copies has"
-                    + " less free than storage.diskFreeMin"),
+            "1 while messages cannot be stored because this node or a node with replicas has less free"
+                    + " space than storage.diskFreeMin"),
 
-    CLUSTER_NODES(GAUGE, "cluster.nodes", "Nodes that are there, this one among them"),
+    CLUSTER_NODES(GAUGE, "cluster.nodes", "Reachable nodes, including this one"),
     CLUSTER_NODES_EXPECTED(
-            GAUGE, "cluster.nodes.expected", "Nodes that the cluster is taken to have"),
-    CLUSTER_MAJORITY(GAUGE, "cluster.majority", "1 while a majority of the nodes is in reach"),
+            GAUGE, "cluster.nodes.expected", "Expected number of nodes in the cluster"),
+    CLUSTER_MAJORITY(
+            GAUGE, "cluster.majority", "1 while a quorum (majority) of nodes is reachable"),
     CLUSTER_READY(GAUGE, "cluster.ready", "1 while this node serves clients"),
     CLUSTER_SLOW(
             GAUGE,
             "cluster.slow",
             "1 while this node is much slower than the others and avoids leading shards"),
     CLUSTER_REFUSALS(
-            COUNTER, "cluster.refusals", "Times this node refused another one or was refused"),
-    SHARDS_HELD(GAUGE, "shards.held", "Shards of which this node has a replica"),
+            COUNTER,
+            "cluster.refusals",
+            "Rejected attempts to join the cluster, by or of this node"),
+    SHARDS_HELD(GAUGE, "shards.held", "Shards with a replica on this node"),
     SHARDS_LED(GAUGE, "shards.led", "Shards that this node leads"),
     ELECTIONS_WON(COUNTER, "shards.elections.won", "Times this node became a shard's leader"),
-    FILLS(COUNTER, "shards.fills", "Times this node began to fill a replica elsewhere"),
-    FILL_BYTES(COUNTER, "shards.fill.bytes", "Bytes of state sent to fill replicas elsewhere"),
-    DIVERGED(
-            COUNTER,
-            "shards.diverged",
-            "Times a shard's copy here was found to differ from the others"),
+    FILLS(COUNTER, "shards.fills", "Snapshot transfers that this node started to rebuild replicas"),
+    FILL_BYTES(COUNTER, "shards.fill.bytes", "Bytes sent in snapshot transfers"),
+    DIVERGED(COUNTER, "shards.diverged", "Times a replica on this node was found to have diverged"),
     FORWARD_UNANSWERED_BYTES(
-            GAUGE, "forward.unanswered.bytes", "Bytes of messages that shards have to answer yet"),
-    FORWARD_RESENT(COUNTER, "forward.resent", "Messages given to the next leader of their shard"),
-    ROUTES_HERE(GAUGE, "routes", "wanted", "here", "Topic filters that nodes tell each other"),
+            GAUGE,
+            "forward.unanswered.bytes",
+            "Bytes of forwarded messages that shards have not yet acknowledged"),
+    FORWARD_RESENT(COUNTER, "forward.resent", "Messages resent to a shard's new leader"),
+    ROUTES_HERE(GAUGE, "routes", "wanted", "here", "Topic filters in the cluster's routing tables"),
     ROUTES_ELSEWHERE(
-            GAUGE, "routes", "wanted", "elsewhere", "Topic filters that nodes tell each other"),
-    ROUTES_BYTES(GAUGE, "routes.bytes", "Bytes of the tables of these filters, without texts"),
+            GAUGE,
+            "routes",
+            "wanted",
+            "elsewhere",
+            "Topic filters in the cluster's routing tables"),
+    ROUTES_BYTES(GAUGE, "routes.bytes", "Size of the routing tables, excluding filter strings"),
     ROUTES_INCOMPLETE(
-            GAUGE, "routes.incomplete", "Nodes and shards of which not all filters are known"),
+            GAUGE, "routes.incomplete", "Nodes and shards whose routes are not fully synchronized"),
     ROUTE_CHANGES_TOLD(
-            COUNTER, "routes.changes", "direction", "sent", "Changes of filters between nodes"),
+            COUNTER,
+            "routes.changes",
+            "direction",
+            "sent",
+            "Route updates exchanged between nodes"),
     ROUTE_CHANGES_HEARD(
-            COUNTER, "routes.changes", "direction", "received", "Changes of filters between nodes"),
-    ROUTE_REPAIRS(COUNTER, "routes.repairs", "Times filters were compared: some were missing"),
+            COUNTER,
+            "routes.changes",
+            "direction",
+            "received",
+            "Route updates exchanged between nodes"),
+    ROUTE_REPAIRS(COUNTER, "routes.repairs", "Route resynchronizations after missed updates"),
     ROUTE_TIMEOUTS(
-            COUNTER, "routes.timeouts", "Times a SUBACK did not wait longer for other nodes"),
+            COUNTER, "routes.timeouts", "SUBACKs sent after waiting for other nodes timed out"),
 
     BUFFERS_DIRECT(
-            GAUGE, "buffer.bytes", "memory", "direct", "Bytes of network buffers, free ones too"),
+            GAUGE,
+            "buffer.bytes",
+            "memory",
+            "direct",
+            "Memory allocated for network buffers, including unused ones"),
     BUFFERS_HEAP(
-            GAUGE, "buffer.bytes", "memory", "heap", "Bytes of network buffers, free ones too"),
-    BUFFERS_MAX(GAUGE, "buffer.max.bytes", "Bytes that direct buffers may take"),
-    MEMORY_HEAP(
-            GAUGE, "memory.budget.bytes", "part", "heap", "What each part of the node may take"),
-    MEMORY_BUFFERS(
-            GAUGE, "memory.budget.bytes", "part", "buffers", "What each part of the node may take"),
+            GAUGE,
+            "buffer.bytes",
+            "memory",
+            "heap",
+            "Memory allocated for network buffers, including unused ones"),
+    BUFFERS_MAX(GAUGE, "buffer.max.bytes", "Limit on direct buffer memory"),
+    MEMORY_HEAP(GAUGE, "memory.budget.bytes", "part", "heap", "Memory budget per component"),
+    MEMORY_BUFFERS(GAUGE, "memory.budget.bytes", "part", "buffers", "Memory budget per component"),
     MEMORY_BLOCK_CACHE(
-            GAUGE,
-            "memory.budget.bytes",
-            "part",
-            "block-cache",
-            "What each part of the node may take"),
+            GAUGE, "memory.budget.bytes", "part", "block-cache", "Memory budget per component"),
     MEMORY_WRITE_BUFFERS(
-            GAUGE,
-            "memory.budget.bytes",
-            "part",
-            "write-buffers",
-            "What each part of the node may take"),
-    MEMORY_OTHER(
-            GAUGE, "memory.budget.bytes", "part", "other", "What each part of the node may take"),
-    LOOP_PENDING(GAUGE, "loop.pending", "Tasks that wait for loops"),
-    LOOP_FAILURES(COUNTER, "loop.failures", "Tasks of loops that threw"),
-    LOG_LINES_LOST(COUNTER, "log.lines.lost", "Log lines left out: standard output is too slow");
+            GAUGE, "memory.budget.bytes", "part", "write-buffers", "Memory budget per component"),
+    MEMORY_OTHER(GAUGE, "memory.budget.bytes", "part", "other", "Memory budget per component"),
+    LOOP_PENDING(GAUGE, "loop.pending", "Tasks queued on event loops"),
+    LOOP_FAILURES(COUNTER, "loop.failures", "Event loop tasks that threw an exception"),
+    LOG_LINES_LOST(
+            COUNTER, "log.lines.lost", "Log lines dropped because standard output is too slow");
 
     /** The kind of a metric. */
     public enum Kind {

@@ -54,7 +54,11 @@ public final class PrometheusPage implements AutoCloseable {
     /** What runs here, told by its version. */
     public static MeterTable<Integer> build(Supplier<Map<String, Integer>> versions) {
         return new MeterTable<>("version", versions)
-                .with(Metric.Kind.GAUGE, "build.info", "1 for the version that runs", one -> one);
+                .with(
+                        Metric.Kind.GAUGE,
+                        "build.info",
+                        "Always 1; the label is the running version",
+                        one -> one);
     }
 
     /** Shows a table, too, from now on. */

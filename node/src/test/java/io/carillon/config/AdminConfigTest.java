@@ -30,8 +30,8 @@ final class AdminConfigTest {
     void otherHostsNeedTlsAndACredential() {
         List<String> problems = Configs.problems("", OPEN);
         assertEquals(2, problems.size(), problems::toString);
-        assertTrue(problems.get(0).contains("without TLS whoever reads the network"));
-        assertTrue(problems.get(1).contains("none of them could log in"));
+        assertTrue(problems.get(0).contains("without TLS their tokens can be intercepted"));
+        assertTrue(problems.get(1).contains("no remote caller could authenticate"));
         assertEquals(1, Configs.problems("", OPEN, "admin.tokens=" + file).size());
         assertEquals(1, Configs.problems("", OPEN, "admin.allowPlaintext=true").size());
         assertEquals(List.of(), Configs.problems("", OPEN, "admin.enabled=false"));

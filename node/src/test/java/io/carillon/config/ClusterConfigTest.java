@@ -101,9 +101,9 @@ final class ClusterConfigTest {
             quoteCharacter = '"',
             value = {
                 "cluster.bind=127.0.0.1:0 | cluster.bind needs a port from 1 to 65535",
-                "cluster.bind=0.0.0.0:5701 | bind that one, or set cluster.publicAddress",
+                "cluster.bind=0.0.0.0:5701 | a specific address, or set cluster.publicAddress",
                 "cluster.bind=[0:0:0:0:0:0:0:0]:5701 | or set cluster.publicAddress",
-                "cluster.peerBind=[::]:0 | bind that one, or set cluster.peerPublicAddress",
+                "cluster.peerBind=[::]:0 | a specific address, or set cluster.peerPublicAddress",
                 "cluster.peerBind=127.0.0.1:5701 | cluster.bind and cluster.peerBind are both",
                 "cluster.publicAddress=0.0.0.0:1 | is not an address to connect to",
                 "cluster.seeds=a:1,b:0 | 'b:0' is not an address to connect to",

@@ -36,8 +36,7 @@ final class ProblemsTest {
                                 + " 1MiB or 500 (bytes)",
                         "test.yaml, line 6: mqtt.queue.policy: 'drop' is not one of reject-new,"
                                 + " drop-oldest",
-                        "environment CARILLON_NODE_DATA_DIR: names no key: did you mean"
-                                + " CARILLON_NODE_DATADIR?",
+                        "environment CARILLON_NODE_DATA_DIR: matches no key: did you mean CARILLON_NODE_DATADIR?",
                         "option --set: 'verbose' is not KEY=VALUE, such as node.name=one",
                         "option --set: cluster.shards: '0' is not from 1 to 1024"),
                 Configs.problems(
@@ -52,8 +51,8 @@ final class ProblemsTest {
     void aNoBreakSpaceIsNamed() {
         List<String> problems = Configs.problems("node:\n  name:\u00A0one\n", Map.of());
         assertEquals(
-                "test.yaml, line 2: has a no-break space, as text of web pages does; type a blank in"
-                        + " its place",
+                "test.yaml, line 2: has a no-break space, probably pasted from a web page; replace it with a"
+                        + " normal space",
                 problems.getLast());
     }
 
@@ -84,8 +83,8 @@ final class ProblemsTest {
                         + " mqttsns",
                 "listeners.tcp.bind=1883   | is not HOST:PORT",
                 "listeners.tcp.bind=h:65536 | a port that is not from 0 to 65535",
-                "listeners.tcp.path=/x     | listeners.tcp.path is not for a listener of type mqtt",
-                "listeners.tcp.tls.certificate=/x | is not for a listener of type mqtt",
+                "listeners.tcp.path=/x     | listeners.tcp.path does not apply to a listener of type mqtt",
+                "listeners.tcp.tls.certificate=/x | does not apply to a listener of type mqtt",
                 "listeners.tcp.proxy.networks=10.0.0 | '10.0.0' is neither an address nor a"
                         + " network",
                 "listeners.tcp.proxy.certificates=true | set listeners.tcp.proxy.networks",
@@ -116,7 +115,7 @@ final class ProblemsTest {
     })
     void variablesLeadToTheSameKeys(String variable, String message) {
         assertEquals(
-                List.of("environment " + variable + ": names no key: " + message),
+                List.of("environment " + variable + ": matches no key: " + message),
                 Configs.problems("", Map.of(variable, "1883")));
     }
 
@@ -169,8 +168,7 @@ final class ProblemsTest {
         assertEquals(
                 List.of(
                         "option --set: auth.certificate.clientId has to be cn or none with"
-                                + " listeners.tcp.proxy.certificates: a PROXY header holds no other"
-                                + " name"),
+                                + " listeners.tcp.proxy.certificates: a PROXY header carries only the common name"),
                 problems);
     }
 

@@ -26,17 +26,17 @@ final class SinkConfigTest {
             user: u ~ sink s needs one target, not 0
             http: {url: 'http://h'}|kafka: {servers: 'k:1'} ~ needs one target, not 2
             kafka: {topic: t} ~ sink s needs sinks.s.kafka.servers
-            http:|  url: http://h|  body: ${tpic} ~ line 6: sinks.s.http.body: '${tpic}' is no field of a message
+            http:|  url: http://h|  body: ${tpic} ~ line 6: sinks.s.http.body: '${tpic}' is not a message field
             http:|  url: http://h|  body: ${topic ~ line 6: sinks.s.http.body: '${topic' has a ${ without its }
-            http:|  url: http://h|  body: '{"a": ${topic}' ~ begins like JSON and is none
+            http:|  url: http://h|  body: '{"a": ${topic}' ~ begins like JSON but is not valid
             http:|  url: http://h|  array: true|  body: a ${topic} ~ line 7: sinks.s.http.body has to be JSON or one field
             http:|  url: http://h|  headers:|    A: a|    Authorization: x ~ line 8: sinks.s.http.headers.Authorization is a secret
             http:|  url: http://h|  headers: {Host: x} ~ is set by the sink itself
             http:|  url: http://h|  array: true|  headers: {A: '${topic}'} ~ a request has many
             http: {url: 'ftp://h'} ~ is not a URL such as https://example.org/mqtt
             http: {url: 'http://h'}|tls: {enabled: true} ~ has to begin with https://
-            postgres: {url: 'postgresql://u:hunter2@h/d'} ~ the URL holds a password
-            postgres: {url: 'postgresql://h/d?password=hunter2'} ~ the URL holds a password
+            postgres: {url: 'postgresql://u:hunter2@h/d'} ~ the URL contains a password
+            postgres: {url: 'postgresql://h/d?password=hunter2'} ~ the URL contains a password
             postgres:|  url: postgresql://h/d|  columns:|    a: ${topic}|    b: ${payload..x} ~ line 8: sinks.s.postgres.columns.b:
             http: {url: 'http://${topic}/hunter2'} ~ needs one fixed host
             http: {url: 'http://h${topic}'} ~ needs one fixed host
@@ -47,11 +47,11 @@ final class SinkConfigTest {
             postgres: {url: 'postgresql://u:hunter2/x@h/d'} ~ is not a URL
             postgres: {url: 'postgresql://h/d', keyColumns: id} ~ may only name columns that the sink fills
             postgres: {url: 'postgresql://h/d', timeZone: Berlin} ~ is not an IANA time zone
-            kafka: {servers: 'k:1', topic: a/b} ~ is no name of a Kafka topic
+            kafka: {servers: 'k:1', topic: a/b} ~ is not a valid Kafka topic name
             kafka: {servers: 'k:1', sasl: plain} ~ needs sinks.s.user
-            kafka: {servers: 'k:1'}|password: hunter2 ~ sinks.s.kafka.sasl has to say how it logs in
+            kafka: {servers: 'k:1'}|password: hunter2 ~ sinks.s.kafka.sasl to choose the SASL mechanism
             kafka:|  servers: k:1|  properties:|    linger.ms: 5|    acks: 1 ~ line 8: sinks.s.kafka.properties.acks is set by the sink itself
-            kafka:|  servers: k:1|  properties: {ssl.key.password: hunter2} ~ is a secret, which would be shown
+            kafka:|  servers: k:1|  properties: {ssl.key.password: hunter2} ~ is a secret and would be displayed
             http: {url: 'http://h'}|deadLetters: a/# ~ is not a topic without wildcards
             """)
     void aMistakeIsNamed(String lines, String expected) {

@@ -32,7 +32,7 @@ final class PrometheusPageTest {
                     "# TYPE carillon_bytes_total counter",
                     "carillon_bytes_total{direction=\"received\",node=\"node-1\"} 7.0",
                     "carillon_bytes_total{direction=\"sent\",node=\"node-1\"} 8.0",
-                    "# HELP carillon_sessions Durable sessions, their clients connected or not",
+                    "# HELP carillon_sessions Durable (persistent) sessions, connected or offline",
                     "carillon_sessions{node=\"node-1\"} 3.0",
                     "carillon_build_info{node=\"node-1\",version=\"1.2.3\"} 1");
             assertTrue(lines.stream().anyMatch(line -> line.startsWith("jvm_memory_used_bytes{")));

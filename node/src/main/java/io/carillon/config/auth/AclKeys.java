@@ -14,9 +14,8 @@ public final class AclKeys {
                     "acl.file",
                     Types.PATH,
                     "acl.yaml",
-                    "File of access rules, read again when it changes: our own if it ends in"
-                            + " .yaml, else Mosquitto's acl_file; what it does not allow is"
-                            + " forbidden");
+                    "ACL file, reloaded on change: Carillon's format if it ends in .yaml, otherwise Mosquitto's"
+                            + " acl_file format. Anything not allowed is denied");
 
     public static final Key<Boolean> MOSQUITTO_SEMANTICS =
             KEYS.of(

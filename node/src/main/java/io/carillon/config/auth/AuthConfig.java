@@ -34,16 +34,16 @@ public record AuthConfig(
                     "auth.allowAnonymous",
                     Types.choice(AnonymousPolicy.class),
                     "loopback",
-                    "Who may connect without credentials: true, false, or loopback (this host);"
-                            + " false if there is any other way");
+                    "Accept clients without credentials: true, false, or loopback (from this host only)."
+                            + " Defaults to false once an authentication method is configured");
 
     static final Key<ClientIdPolicy> CLIENT_ID =
             KEYS.of(
                     "auth.clientId",
                     Types.choice(ClientIdPolicy.class),
                     "any",
-                    "Client ids that a user may have: any, user (its name), or user-prefix (its name,"
-                            + " also with more behind a character like -)");
+                    "Client IDs that a user may use: any, user (the user name), or user-prefix (the user name,"
+                            + " optionally followed by a separator such as - and a suffix)");
 
     public static final Key<Boolean> USER_NAME_AS_CLIENT_ID =
             KEYS.of(
@@ -64,8 +64,8 @@ public record AuthConfig(
                     "auth.takeover",
                     Types.choice(TakeoverPolicy.class),
                     "same-user",
-                    "Who gets the session that a client id has: same-user, or any who logs in with it;"
-                            + " a session without a user is always for any");
+                    "Who may take over a client ID's session: same-user or any. Any client may take over an"
+                            + " anonymous session");
 
     public static AuthConfig from(Values values, Problems problems) {
         return new AuthConfig(

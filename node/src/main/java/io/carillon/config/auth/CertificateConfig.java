@@ -19,15 +19,16 @@ public record CertificateConfig(CertificateName userName, CertificateName client
                     "auth.certificate.userName",
                     Types.choice(CertificateName.class),
                     "cn",
-                    "User name by client certificate: cn, dn, san-dns, san-email, san-uri; none"
-                            + " if a password is needed too");
+                    "Client certificate field to use as the user name: cn, dn, san-dns, san-email or san-uri;"
+                            + " none to also require a password");
 
     public static final Key<CertificateName> CLIENT_ID =
             KEYS.of(
                     "auth.certificate.clientId",
                     Types.choice(CertificateName.class),
                     "none",
-                    "Client id that a certificate is for: one of the same; none for any");
+                    "Client certificate field that the client ID must match: cn, dn, san-dns, san-email or"
+                            + " san-uri; none allows any ID");
 
     static CertificateConfig from(Values values) {
         return new CertificateConfig(values.get(USER_NAME), values.get(CLIENT_ID));

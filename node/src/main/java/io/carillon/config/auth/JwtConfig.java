@@ -27,8 +27,7 @@ public record JwtConfig(
     public List<String> warnings() {
         return audiences.isEmpty()
                 ? List.of(
-                        "auth.jwt.audience is not set: tokens that were made for other services let"
-                                + " clients in here, too")
+                        "auth.jwt.audience is not set: tokens issued for other services are also accepted")
                 : List.of();
     }
 

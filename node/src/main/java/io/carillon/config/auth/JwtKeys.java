@@ -54,31 +54,28 @@ public final class JwtKeys {
                     PREFIX + "keys",
                     PLACE,
                     "https://login.example.org/keys",
-                    "Public keys of who makes tokens: URL or file of a key set (JWKS), or a PEM"
-                            + " file");
+                    "The token issuer's public keys: a JWKS URL, a JWKS file or a PEM file");
 
     static final Key<Path> KEYS_CA =
             KEYS.optional(
                     PREFIX + "keysCa",
                     Types.PATH,
                     "issuer-ca.pem",
-                    "PEM file of who signs that URL's certificate; without it those that Java"
-                            + " knows");
+                    "CA certificates (PEM) for the JWKS URL; defaults to the Java trust store");
 
     static final Key<Long> KEYS_REFRESH =
             KEYS.of(
                     PREFIX + "keysRefresh",
                     Units.millis("10s", "1d"),
                     "10m",
-                    "Time until that URL is read again; a key that is missing is looked for at"
-                            + " once");
+                    "JWKS refresh interval; an unknown key triggers an immediate refresh");
 
     public static final Key<Path> SECRET_FILE =
             KEYS.optional(
                     PREFIX + "secretFile",
                     Types.PATH,
                     "issuer-secret",
-                    "File of the secret for HS256, HS384 and HS512, without its line end");
+                    "File containing the secret for HS256, HS384 and HS512; a trailing newline is ignored");
 
     static final Key<List<String>> ALGORITHMS =
             KEYS.optional(
@@ -89,14 +86,14 @@ public final class JwtKeys {
                                     "a signature algorithm: ES, RS, PS or HS with 256, 384 or"
                                             + " 512")),
                     "ES256, RS256, HS256",
-                    "Signatures that are accepted; all others are refused");
+                    "Accepted signature algorithms");
 
     static final Key<String> ISSUER =
             KEYS.optional(
                     PREFIX + "issuer",
                     Types.text(Pattern.compile("\\S{1,1000}"), "an issuer, without spaces"),
                     "https://login.example.org",
-                    "Who has to have made the token (iss)");
+                    "Required issuer (iss claim)");
 
     public static final Key<List<String>> AUDIENCE =
             KEYS.optional(
@@ -105,46 +102,45 @@ public final class JwtKeys {
                             Types.text(
                                     Pattern.compile("\\S{1,1000}"), "an audience, without spaces")),
                     "mqtt",
-                    "Whom the token has to be for (aud); one of these is enough");
+                    "Accepted audiences (aud claim); a token must match at least one");
 
     static final Key<Long> CLOCK_SKEW =
             KEYS.of(
                     PREFIX + "clockSkew",
                     Units.millis("0", "5m"),
                     "30s",
-                    "How far the issuer's clock may be from this node's");
+                    "Tolerated clock skew between the issuer and this node");
 
     static final Key<String> USER_CLAIM =
-            KEYS.of(PREFIX + "userClaim", CLAIM, "sub", "Claim of the user name");
+            KEYS.of(PREFIX + "userClaim", CLAIM, "sub", "Claim that contains the user name");
 
     static final Key<String> CLIENT_ID_CLAIM =
             KEYS.optional(
                     PREFIX + "clientIdClaim",
                     CLAIM,
                     "client_id",
-                    "Claim of the only client id that a token is for");
+                    "Claim that restricts the token to one client ID");
 
     static final Key<String> GROUPS_CLAIM =
             KEYS.optional(
                     PREFIX + "groupsClaim",
                     CLAIM,
                     "realm_access.roles",
-                    "Claim of the user's groups; a dot leads into an object");
+                    "Claim that contains the user's groups; use dots for nested claims");
 
     static final Key<String> PUBLISH_CLAIM =
             KEYS.optional(
                     PREFIX + "publishClaim",
                     CLAIM,
                     "mqtt.publish",
-                    "Claim of the only topics to publish to; a token without it may publish"
-                            + " nothing");
+                    "Claim that lists the topics a client may publish to; a token without it cannot publish");
 
     static final Key<String> SUBSCRIBE_CLAIM =
             KEYS.optional(
                     PREFIX + "subscribeClaim",
                     CLAIM,
                     "mqtt.subscribe",
-                    "Claim of the only topics to subscribe to; likewise");
+                    "Claim that lists the topics a client may subscribe to; a token without it cannot subscribe");
 
     private JwtKeys() {}
 
@@ -226,7 +222,7 @@ public final class JwtKeys {
                             + such
                             + " in "
                             + ALGORITHMS.path()
-                            + " need each other");
+                            + " must be set together");
         }
     }
 }

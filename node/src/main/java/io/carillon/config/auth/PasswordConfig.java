@@ -21,17 +21,17 @@ public record PasswordConfig(Path file) {
                     "auth.passwords.file",
                     Types.PATH,
                     "mqtt-users",
-                    "File of users, lines of USER:HASH, read again when it changes; carillonctl"
-                            + " user and mosquitto_passwd write it");
+                    "Password file with USER:HASH lines, as written by carillonctl user or mosquitto_passwd;"
+                            + " reloaded on change");
 
     static final Key<Integer> FAILURES_MAX =
             KEYS.of(
                     "auth.passwords.failuresMax",
                     Types.integer(1, 1_000_000),
                     "10",
-                    "Wrong passwords a minute for a user at one address, also at auth.http, after"
-                            + " which none is looked at of who guesses; ten times as many for an"
-                            + " address, or a user, in all");
+                    "Brute-force protection: failed logins per minute for one user from one address, including"
+                            + " via auth.http, before attempts are rejected unchecked. The total per address or per user"
+                            + " is ten times this");
 
     static Optional<PasswordConfig> from(Values values, Problems problems) {
         return values.file(FILE, problems).map(PasswordConfig::new);

@@ -43,53 +43,56 @@ public record WebhookConfig(
                     "auth.http.url",
                     ServiceUrl.TYPE,
                     "https://accounts.example.org/mqtt",
-                    "URL that is asked about clients that no other check knows, by POST with JSON");
+                    "Authentication webhook: receives a JSON POST for clients that no other method recognizes");
 
     static final Key<Path> CA =
             KEYS.optional(
                     "auth.http.ca",
                     Types.PATH,
                     "accounts-ca.pem",
-                    "PEM file of who signs its certificate; without it those that Java knows");
+                    "CA certificates (PEM) for the webhook; defaults to the Java trust store");
 
     static final Key<Path> HEADER_FILE =
             KEYS.optional(
                     "auth.http.headerFile",
                     Types.PATH,
                     "accounts-header",
-                    "File of one header line to send along, such as Authorization: Bearer ...");
+                    "File containing one request header, such as Authorization: Bearer ...");
 
     static final Key<Long> TIMEOUT =
-            KEYS.of("auth.http.timeout", Units.millis("100ms", "1m"), "3s", "Time for an answer");
+            KEYS.of(
+                    "auth.http.timeout",
+                    Units.millis("100ms", "1m"),
+                    "3s",
+                    "Webhook request timeout");
 
     static final Key<Integer> CALLS_MAX =
             KEYS.of(
                     "auth.http.maxCalls",
                     Types.integer(1, 10_000),
                     "64",
-                    "Most questions at once; further clients wait");
+                    "Maximum concurrent webhook requests; further clients wait");
 
     static final Key<Long> CACHE =
             KEYS.of(
                     "auth.http.cache",
                     Units.orWord("off", 0, Units.millis("1s", "1d")),
                     "1m",
-                    "Time for which an answer holds for the same client and password; off for"
-                            + " none");
+                    "How long a response is cached for the same client and password; off disables the cache");
 
     static final Key<Integer> CACHE_ENTRIES =
             KEYS.of(
                     "auth.http.maxCacheEntries",
                     Types.integer(1, 10_000_000),
                     "10000",
-                    "Most answers that are remembered");
+                    "Maximum number of cached responses");
 
     static final Key<Silence> SILENCE =
             KEYS.of(
                     "auth.http.noAnswer",
                     Types.choice(Silence.class),
                     "deny",
-                    "Without an answer: deny, or next (the client is as one that nobody knows)");
+                    "If the webhook is unavailable: deny, or next (treat the client as unrecognized)");
 
     /** Empty without a URL. */
     static Optional<WebhookConfig> from(Values values, Problems problems) {

@@ -32,104 +32,104 @@ public final class BridgeKeys {
                     "bridges.*.remotes",
                     Types.list(Types.REACHABLE),
                     "broker-1.example.org:1883, broker-2.example.org:1883",
-                    "HOST:PORT of the other broker; several are tried in turn");
+                    "HOST:PORT of the remote broker; multiple addresses are tried in turn");
 
     static final Key<List<BridgeTopic>> TOPICS =
             KEYS.optional(
                     "bridges.*.topics",
                     Types.list(BridgeTopic.TYPE),
                     "sensors/# out 1 \"\" plant-7/, commands/# in 1",
-                    "What passes: PATTERN [out|in|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]], as in"
-                            + " Mosquitto");
+                    "Topics to forward: PATTERN [out|in|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]], as in Mosquitto");
 
     static final Key<String> PROTOCOL =
             KEYS.of(
                     "bridges.*.protocol",
                     Types.text(Pattern.compile("5|3\\.1\\.1"), "5 or 3.1.1"),
                     "5",
-                    "Version of MQTT: 5 or 3.1.1, which passes on no properties");
+                    "MQTT version: 5, or 3.1.1, which does not forward properties");
 
     static final Key<String> CLIENT_ID =
             KEYS.optional(
                     "bridges.*.clientId",
                     text("a client id"),
                     "carillon-plant",
-                    "Client id at the other broker, like no other there; without it CLUSTER-NAME or"
-                            + " NODE-NAME");
+                    "Client ID, unique on the remote broker; defaults to CLUSTER-NAME or NODE-NAME");
 
     static final Key<String> USER_NAME =
             KEYS.optional(
-                    "bridges.*.userName", text("a user name"), "plant-7", "User name for it there");
+                    "bridges.*.userName",
+                    text("a user name"),
+                    "plant-7",
+                    "User name on the remote broker");
 
     static final Key<Path> PASSWORD_FILE =
             KEYS.optional(
                     "bridges.*.passwordFile",
                     Types.PATH,
                     "plant-password",
-                    "File with the password or token for it there, read at each connection");
+                    "File containing the password or token for the remote broker, read on every connect");
 
     static final Key<Boolean> CLEAN_START =
             KEYS.of(
                     "bridges.*.cleanStart",
                     Types.BOOLEAN,
                     "false",
-                    "Whether both brokers forget what it should get while they are apart");
+                    "Use clean sessions: neither broker queues messages while the bridge is disconnected");
 
     static final Key<Long> KEEP_ALIVE =
             KEYS.of(
                     "bridges.*.keepAlive",
                     Units.millis("5s", "18h"),
                     "1m",
-                    "A connection that is silent for so long is taken for broken soon after");
+                    "Keep-alive interval for detecting a dead connection");
 
     static final Key<Integer> INFLIGHT_MAX =
             KEYS.of(
                     "bridges.*.maxInflight",
                     Types.integer(1, BridgeConfig.INFLIGHT_MAX),
                     "500",
-                    "Most unacknowledged QoS 1 and 2 messages each way");
+                    "Maximum in-flight QoS 1 and 2 messages in each direction");
 
     static final Key<Integer> QUEUE_MESSAGES_MAX =
             KEYS.of(
                     "bridges.*.queue.maxMessages",
                     Types.integer(1, 100_000_000),
                     "1000000",
-                    "Most messages that wait for the other broker, on disk; then mqtt.queue.policy"
-                            + " holds");
+                    "Maximum messages queued on disk for the remote broker before mqtt.queue.policy applies");
 
     static final Key<Long> QUEUE_BYTES_MAX =
             KEYS.of(
                     "bridges.*.queue.maxBytes",
                     Units.bytes("1KiB", "1TiB"),
                     "1GiB",
-                    "Most bytes that wait for the other broker");
+                    "Maximum bytes queued for the remote broker");
 
     static final Key<Long> RETRY_MAX =
             KEYS.of(
                     "bridges.*.maxRetryDelay",
                     Units.millis("1s", "1d"),
                     "1m",
-                    "Longest time until it tries to connect again; the first is a second");
+                    "Maximum reconnect backoff; the first retry is after one second");
 
     static final Key<String> STATE_TOPIC =
             KEYS.optional(
                     "bridges.*.stateTopic",
                     text("a topic"),
                     "$SYS/broker/connection/plant/state",
-                    "Topic here with 1 while it is connected, else 0; without it the one that"
-                            + " Mosquitto has");
+                    "Local topic for the connection state (1 or 0); defaults to the topic that Mosquitto uses");
 
     static final Key<String> REMOTE_STATE_TOPIC =
             KEYS.optional(
                     "bridges.*.remoteStateTopic",
                     text("a topic"),
                     "bridges/plant-7",
-                    "The same for a topic at the other broker; without it there is none");
+                    "Topic on the remote broker for the connection state; not published by default");
 
-    private static final RemoteTlsKeys TLS = new RemoteTlsKeys("bridges", "bridge", "that broker");
+    private static final RemoteTlsKeys TLS =
+            new RemoteTlsKeys("bridges", "bridge", "the remote broker");
 
     public static final Section SECTION =
-            Section.of("bridges", "Other brokers, by a name.", KEYS, TLS.group());
+            Section.of("bridges", "Bridges to other brokers, by name.", KEYS, TLS.group());
 
     private BridgeKeys() {}
 

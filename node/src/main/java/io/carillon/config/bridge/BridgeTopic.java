@@ -106,13 +106,21 @@ public record BridgeTopic(
             }
         }
         throw new InvalidValue(
-                quote(text) + " has " + quote(word) + " where out, in or both belongs: " + FORM);
+                quote(text)
+                        + " has "
+                        + quote(word)
+                        + " where out, in or both is expected: "
+                        + FORM);
     }
 
     private static int qos(String word, String text) throws InvalidValue {
         if (!word.matches("[012]")) {
             throw new InvalidValue(
-                    quote(text) + " has " + quote(word) + " where QoS 0, 1 or 2 belongs: " + FORM);
+                    quote(text)
+                            + " has "
+                            + quote(word)
+                            + " where QoS 0, 1 or 2 is expected: "
+                            + FORM);
         }
         return Integer.parseInt(word);
     }
@@ -124,7 +132,8 @@ public record BridgeTopic(
         }
         try {
             if (TopicFilter.of(prefix + pattern).isShared()) {
-                throw new InvalidValue(quote(text) + ": a bridge has no shared subscriptions");
+                throw new InvalidValue(
+                        quote(text) + ": bridges do not support shared subscriptions");
             }
         } catch (InvalidTopic e) {
             throw new InvalidValue(quote(text) + ": " + e.getMessage());

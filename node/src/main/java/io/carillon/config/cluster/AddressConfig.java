@@ -30,29 +30,28 @@ public record AddressConfig(
                     "cluster.bind",
                     Types.BIND,
                     "127.0.0.1:5701",
-                    "HOST:PORT at which nodes find each other; plain text, so a network of their"
-                            + " own");
+                    "HOST:PORT for discovery and membership. Unencrypted, so use a private network");
 
     static final Key<BindAddress> PUBLIC_ADDRESS =
             KEYS.optional(
                     "cluster.publicAddress",
                     Types.REACHABLE,
                     "10.0.0.1:5701",
-                    "Where other nodes reach cluster.bind, if not there");
+                    "Address advertised for cluster.bind, if other nodes must use a different one");
 
     static final Key<BindAddress> PEER_BIND =
             KEYS.of(
                     "cluster.peerBind",
                     Types.BIND,
                     "127.0.0.1:7701",
-                    "HOST:PORT for messages between nodes; port 0 for a free one");
+                    "HOST:PORT for message routing and replication between nodes; port 0 picks a free port");
 
     static final Key<BindAddress> PEER_PUBLIC_ADDRESS =
             KEYS.optional(
                     "cluster.peerPublicAddress",
                     Types.REACHABLE,
                     "10.0.0.1:7701",
-                    "Where other nodes reach cluster.peerBind, if not there");
+                    "Address advertised for cluster.peerBind, if other nodes must use a different one");
 
     public static AddressConfig from(Values values) {
         return new AddressConfig(
@@ -77,8 +76,8 @@ public record AddressConfig(
         if (bind.port() == 0) {
             problems.add(
                     values.origin(BIND.path()),
-                    "cluster.bind needs a port from 1 to 65535: other nodes have to know it before"
-                            + " they meet this one");
+                    "cluster.bind needs a port from 1 to 65535: other nodes must know it in advance to discover"
+                            + " this node");
         }
         if (bind.port() != 0 && bind.equals(values.get(PEER_BIND))) {
             problems.add("cluster.bind and cluster.peerBind are both " + bind);
@@ -96,8 +95,8 @@ public record AddressConfig(
                     bind.path()
                             + " "
                             + address
-                            + " is all addresses of this host, and other nodes have to be told one:"
-                            + " bind that one, or set "
+                            + " is a wildcard address, which cannot be advertised to other nodes: bind a specific address,"
+                            + " or set "
                             + reached.path());
         }
     }

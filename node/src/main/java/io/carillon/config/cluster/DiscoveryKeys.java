@@ -31,49 +31,49 @@ public final class DiscoveryKeys {
                     "cluster.discovery",
                     Types.choice(Mode.class),
                     "seeds",
-                    "How nodes find each other: seeds, dns or kubernetes");
+                    "Discovery method: seeds, dns or kubernetes");
 
     static final Key<List<BindAddress>> SEEDS =
             KEYS.optional(
                     "cluster.seeds",
                     Types.list(Types.REACHABLE),
                     "10.0.0.1:5701, 10.0.0.2:5701, 10.0.0.3:5701",
-                    "cluster.bind of nodes to ask, this one's may be among them; for seeds");
+                    "For seeds discovery: the cluster.bind addresses of nodes to contact; may include this node");
 
     static final Key<String> DNS_NAME =
             KEYS.optional(
                     "cluster.dns.name",
                     Types.text(Pattern.compile("[A-Za-z0-9._-]{1,253}"), "a DNS name"),
                     "carillon-nodes.example.org",
-                    "Name that resolves to the addresses of all nodes, ready or not; for dns");
+                    "For dns discovery: a name that resolves to all nodes, including those that are not ready");
 
     static final Key<Integer> DNS_PORT =
             KEYS.optional(
                     "cluster.dns.port",
                     Types.integer(1, 65_535),
                     "5701",
-                    "Port of cluster.bind at all of them; without it that of this node");
+                    "The cluster.bind port of the discovered nodes; defaults to this node's");
 
     static final Key<String> NAMESPACE =
             KEYS.optional(
                     "cluster.kubernetes.namespace",
                     LABEL,
                     "default",
-                    "Namespace of the service; for kubernetes");
+                    "For kubernetes discovery: the Service's namespace");
 
     static final Key<String> SERVICE =
             KEYS.optional(
                     "cluster.kubernetes.service",
                     LABEL,
                     "carillon-nodes",
-                    "Headless service whose endpoints are the nodes; for kubernetes");
+                    "For kubernetes discovery: the headless Service whose endpoints are the nodes");
 
     static final Key<Integer> KUBERNETES_PORT =
             KEYS.optional(
                     "cluster.kubernetes.port",
                     Types.integer(1, 65_535),
                     "5701",
-                    "Port of cluster.bind at all of them; without it that of this node");
+                    "The cluster.bind port of the discovered nodes; defaults to this node's");
 
     static final Key<String> URL =
             KEYS.of(
@@ -82,7 +82,7 @@ public final class DiscoveryKeys {
                             Pattern.compile("https?://[^\\s/]+[^\\s]*"),
                             "a URL such as https://kubernetes.default.svc"),
                     "https://kubernetes.default.svc",
-                    "The Kubernetes API");
+                    "URL of the Kubernetes API server");
 
     private DiscoveryKeys() {}
 
@@ -116,7 +116,8 @@ public final class DiscoveryKeys {
         for (Mode other : Mode.values()) {
             for (Key<?> key : other == way ? List.<Key<?>>of() : keys(other)) {
                 if (values.isGiven(key.path())) {
-                    problems.add(values.origin(key.path()), key.path() + " is not for " + word);
+                    problems.add(
+                            values.origin(key.path()), key.path() + " does not apply to " + word);
                 }
             }
         }

@@ -27,7 +27,7 @@ public record PeerTlsConfig(
                     PREFIX + "certificate",
                     Types.PATH,
                     "node.pem",
-                    "PEM file of this node's certificate and its chain, for cluster.peerBind");
+                    "This node's certificate chain (PEM) for mutual TLS (mTLS) on cluster.peerBind");
 
     static final Key<Path> PRIVATE_KEY =
             KEYS.optional(
@@ -43,8 +43,7 @@ public record PeerTlsConfig(
                     PREFIX + "authority",
                     Types.PATH,
                     "nodes-ca.pem",
-                    "PEM file of the authority that signs certificates of nodes, and of nothing"
-                            + " else");
+                    "Certificate (PEM) of the CA that signs node certificates; use a dedicated CA");
 
     /** Those that belong together. */
     static final List<Key<Path>> FILES = List.of(CERTIFICATE, PRIVATE_KEY, AUTHORITY);

@@ -37,28 +37,28 @@ public record ListenerAccess(
                     "listeners.*.auth.allowAnonymous",
                     Types.choice(AnonymousPolicy.class),
                     "false",
-                    "Replaces auth.allowAnonymous at this listener");
+                    "Overrides auth.allowAnonymous for this listener");
 
     public static final Key<Path> PASSWORD_FILE =
             KEYS.optional(
                     "listeners.*.auth.passwordFile",
                     Types.PATH,
                     "mqtt-users",
-                    "Replaces auth.passwords.file at this listener");
+                    "Overrides auth.passwords.file for this listener");
 
     static final Key<CertificateName> CERTIFICATE_USER_NAME =
             KEYS.optional(
                     "listeners.*.auth.certificateUserName",
                     Types.choice(CertificateName.class),
                     "cn",
-                    "Replaces auth.certificate.userName at this listener");
+                    "Overrides auth.certificate.userName for this listener");
 
     static final Key<Boolean> USER_NAME_AS_CLIENT_ID =
             KEYS.optional(
                     "listeners.*.auth.userNameAsClientId",
                     Types.BOOLEAN,
                     "false",
-                    "Replaces auth.userNameAsClientId at this listener");
+                    "Overrides auth.userNameAsClientId for this listener");
 
     static final Key<Boolean> TRUST_USER_NAME =
             KEYS.optional(
@@ -72,7 +72,7 @@ public record ListenerAccess(
                     "listeners.*.acl.file",
                     Types.PATH,
                     "acl.yaml",
-                    "Replaces acl.file at this listener");
+                    "Overrides acl.file for this listener");
 
     static ListenerAccess from(Values values, String name, Problems problems) {
         return new ListenerAccess(

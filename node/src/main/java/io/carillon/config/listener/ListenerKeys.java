@@ -23,16 +23,15 @@ public final class ListenerKeys {
                     "listeners.*.type",
                     Types.choice(ListenerType.class),
                     "mqtt",
-                    "What it speaks: mqtt, mqtts (TLS), ws (WebSocket), wss (WebSocket, TLS), mqttsn"
-                            + " (MQTT-SN by UDP) or mqttsns (MQTT-SN, DTLS)");
+                    "Protocol: mqtt, mqtts (TLS), ws (WebSocket), wss (WebSocket over TLS), mqttsn (MQTT-SN over"
+                            + " UDP) or mqttsns (MQTT-SN over DTLS)");
 
     public static final Key<BindAddress> BIND =
             KEYS.optional(
                     "listeners.*.bind",
                     Types.BIND,
                     "0.0.0.0:1883",
-                    "HOST:PORT to listen at; 0.0.0.0 or [::] for all addresses, port 0 for a free"
-                            + " one");
+                    "HOST:PORT to listen on; 0.0.0.0 or [::] binds all interfaces, port 0 picks a free port");
 
     static final Key<List<String>> PATH =
             KEYS.of(
@@ -44,7 +43,7 @@ public final class ListenerKeys {
     public static final Section SECTION =
             Section.of(
                     "listeners",
-                    "Where clients connect, by a name of your choice; with none at all the first two.",
+                    "Client listeners, by name. If none is configured, tcp and websocket are the defaults.",
                     KEYS,
                     TlsKeys.KEYS,
                     ProxyKeys.KEYS,
@@ -99,7 +98,8 @@ public final class ListenerKeys {
             String path = key.path(name);
             if (values.isGiven(path) && !applies(key, type.get())) {
                 String own = TYPE.type().format(type.get());
-                problems.add(values.origin(path), path + " is not for a listener of type " + own);
+                problems.add(
+                        values.origin(path), path + " does not apply to a listener of type " + own);
             }
         }
         return Optional.of(

@@ -53,49 +53,49 @@ public record MqttSnConfig(
                     "mqttsn.gatewayId",
                     Types.integer(1, 255),
                     "1",
-                    "What this gateway is called; another number for each one that clients can find");
+                    "Gateway ID; must be unique among the gateways that clients can discover");
 
     static final Key<Long> MESSAGE_BYTES_MAX =
             KEYS.of(
                     "mqttsn.maxMessageSize",
                     Units.bytes("128", "60000"),
                     "1200",
-                    "Largest packet, in one datagram; a message with its topic has to fit into it");
+                    "Maximum packet size; a message and its topic must fit in one datagram");
 
     static final Key<Long> RETRY_TIME =
             KEYS.of(
                     "mqttsn.retryTime",
                     Units.millis("250ms", "10m"),
                     "10s",
-                    "Time until a packet that a client has not answered is sent again");
+                    "Retransmission interval for unacknowledged packets");
 
     static final Key<Integer> RETRIES_MAX =
             KEYS.of(
                     "mqttsn.retries",
                     Types.integer(0, 20),
                     "4",
-                    "How often it is sent again until the client counts as lost");
+                    "Retransmissions before a client is considered lost");
 
     static final Key<Integer> TOPICS_MAX =
             KEYS.of(
                     "mqttsn.maxTopicsPerClient",
                     Types.integer(8, 10_000),
                     "256",
-                    "Topic ids of one client; beyond, the one that was not used for longest goes");
+                    "Maximum topic IDs per client; the least recently used is evicted");
 
     static final Key<Long> HELD_BYTES_MAX =
             KEYS.of(
                     "mqttsn.heldBytes",
                     Units.bytes("1KiB", "64MiB"),
                     "16KiB",
-                    "QoS 0 messages that wait for a client that sleeps or is slow; the oldest go");
+                    "Maximum QoS 0 messages buffered for a sleeping or slow client; the oldest are dropped");
 
     static final Key<Long> DATAGRAM_RATE_MAX =
             KEYS.of(
                     "mqttsn.datagramRate",
                     Units.orWord("off", 0, Units.count(1, 10_000_000)),
                     "off",
-                    "Most datagrams a second from one address; further ones are dropped");
+                    "Rate limit in datagrams per second per address; the excess is dropped");
 
     static final Key<List<String>> PREDEFINED_TOPICS =
             KEYS.optional(
@@ -105,7 +105,7 @@ public record MqttSnConfig(
                                     Pattern.compile("[1-9][0-9]{0,4}=[^,+#\\p{Cntrl}]{1,1024}"),
                                     "ID=TOPIC, such as 1=home/temp")),
                     "1=home/temp, 2=home/door",
-                    "Topics with ids that all clients know without asking, ID=TOPIC");
+                    "Predefined topic IDs, as ID=TOPIC");
 
     static final Key<List<String>> USERS =
             KEYS.optional(
@@ -116,29 +116,28 @@ public record MqttSnConfig(
                                             "[^,=\\p{Cntrl}]{1,256}=[^,=\\p{Cntrl}]{1,256}"),
                                     "CLIENTID=USER")),
                     "meter-1=meters, meter-2=meters",
-                    "Users that client ids stand for, CLIENTID=USER: MQTT-SN has no passwords");
+                    "Maps client IDs to users, as CLIENTID=USER, because MQTT-SN has no passwords");
 
     static final Key<String> OPEN_PUBLISHER =
             KEYS.optional(
                     "mqttsn.openPublisher",
                     USER,
                     "sensors",
-                    "User as whom messages of QoS -1 are published, which come from anybody; without"
-                            + " one they are dropped");
+                    "User for QoS -1 messages, which are unauthenticated; if unset they are dropped");
 
     static final Key<BindAddress> ADVERTISE_TO =
             KEYS.optional(
                     "mqttsn.advertise.address",
                     Types.REACHABLE,
                     "192.168.1.255:1884",
-                    "Broadcast address at which clients are told of this gateway");
+                    "Broadcast address for ADVERTISE packets");
 
     static final Key<Long> ADVERTISE_INTERVAL =
             KEYS.of(
                     "mqttsn.advertise.interval",
                     Units.millis("1s", "65535s"),
                     "15m",
-                    "Time between two of these");
+                    "Interval between ADVERTISE packets");
 
     public static MqttSnConfig from(Values values, Problems problems) {
         Map<Integer, String> topics = new LinkedHashMap<>();
@@ -147,7 +146,7 @@ public record MqttSnConfig(
         if (topics.keySet().stream().anyMatch(id -> id >= 65_535)) {
             problems.add(
                     values.origin(PREDEFINED_TOPICS.path()),
-                    PREDEFINED_TOPICS.path() + ": an id is from 1 to 65534");
+                    PREDEFINED_TOPICS.path() + ": a topic ID must be from 1 to 65534");
         }
         return new MqttSnConfig(
                 values.get(GATEWAY_ID),

@@ -22,15 +22,16 @@ public final class ProxyKeys {
                     PREFIX + "networks",
                     Types.list(Types.NETWORK),
                     "10.0.0.0/24",
-                    "Addresses or networks of load balancers that say by the PROXY protocol who the"
-                            + " client is; nobody else can connect then");
+                    "Addresses or networks of trusted load balancers that send the PROXY protocol; if set, all"
+                            + " other connections are rejected");
 
     static final Key<Boolean> CERTIFICATES =
             KEYS.of(
                     PREFIX + "certificates",
                     Types.BOOLEAN,
                     "false",
-                    "Where they end TLS: believe them the name (cn) in the client's certificate");
+                    "If the load balancer terminates TLS, trust the client certificate's common name (CN) in its"
+                            + " PROXY header");
 
     private ProxyKeys() {}
 
@@ -49,7 +50,7 @@ public final class ProxyKeys {
         if (!proxied) {
             problems.add(
                     values.origin(path),
-                    path + " needs to know whom to believe: set " + NETWORKS.path(name));
+                    path + " requires trusted proxies: set " + NETWORKS.path(name));
         }
         for (Key<CertificateName> key :
                 List.of(CertificateConfig.USER_NAME, CertificateConfig.CLIENT_ID)) {
@@ -60,7 +61,7 @@ public final class ProxyKeys {
                         key.path()
                                 + " has to be cn or none with "
                                 + path
-                                + ": a PROXY header holds no other name");
+                                + ": a PROXY header carries only the common name");
             }
         }
     }

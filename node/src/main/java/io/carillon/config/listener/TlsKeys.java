@@ -21,14 +21,14 @@ public final class TlsKeys {
                     PREFIX + "certificate",
                     Types.PATH,
                     "server.pem",
-                    "PEM file of the certificate and its chain; mqtts, wss and mqttsns need it");
+                    "Server certificate chain (PEM); required for mqtts, wss and mqttsns");
 
     static final Key<Path> PRIVATE_KEY =
             KEYS.optional(
                     PREFIX + "privateKey",
                     Types.PATH,
                     "server.key",
-                    "PEM file of the certificate's private key; mqtts, wss and mqttsns need it");
+                    "Private key (PEM) of the server certificate; required for mqtts, wss and mqttsns");
 
     static final Key<String> PRIVATE_KEY_PASSWORD = KEYS.privateKeyPassword(PREFIX);
 
@@ -37,29 +37,28 @@ public final class TlsKeys {
                     PREFIX + "clientCa",
                     Types.PATH,
                     "clients-ca.pem",
-                    "PEM file of the authorities that sign clients' certificates");
+                    "CA certificates (PEM) for verifying client certificates");
 
     public static final Key<ClientAuth> CLIENT_AUTH =
             KEYS.of(
                     PREFIX + "clientAuth",
                     Types.choice(ClientAuth.class),
                     "none",
-                    "Client certificates: none, optional or required");
+                    "Client certificates for mutual TLS (mTLS): none, optional or required");
 
     static final Key<Path> CLIENT_CRL =
             KEYS.optional(
                     PREFIX + "clientCrl",
                     Types.PATH,
                     "clients-crl.pem",
-                    "PEM file of revocation lists, one of each authority; without it none is"
-                            + " revoked");
+                    "Certificate revocation lists (CRLs, PEM), one per CA; if unset, revocation is not checked");
 
     public static final Key<List<String>> PROTOCOLS =
             KEYS.of(
                     PREFIX + "protocols",
                     Types.list(Types.text(Pattern.compile("TLSv1\\.[23]"), "TLSv1.2 or TLSv1.3")),
                     "TLSv1.2, TLSv1.3",
-                    "Versions of TLS that clients may use");
+                    "Allowed TLS versions");
 
     static final Key<List<String>> CIPHERS =
             KEYS.optional(
@@ -69,14 +68,14 @@ public final class TlsKeys {
                                     Pattern.compile("TLS_[A-Z0-9_]+"),
                                     "a cipher suite such as TLS_AES_128_GCM_SHA256")),
                     "TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384",
-                    "Cipher suites that clients may use; without it those known as safe");
+                    "Allowed cipher suites; defaults to a secure set");
 
     static final Key<Boolean> SMALL_RECORDS =
             KEYS.of(
                     PREFIX + "smallRecords",
                     Types.BOOLEAN,
                     "true",
-                    "Whether devices that ask for short TLS records (RFC 6066, RFC 8449) get them");
+                    "Honor requests from constrained devices for small TLS records (RFC 6066, RFC 8449)");
 
     /** DTLS is 1.2, with the cipher suites that Java takes for safe. */
     static final List<Key<?>> OF_STREAMS = List.of(PROTOCOLS, CIPHERS, SMALL_RECORDS);

@@ -31,29 +31,28 @@ public record AdminConfig(
     public static final KeyGroup KEYS = new KeyGroup();
 
     static final Key<Boolean> ENABLED =
-            KEYS.of("admin.enabled", Types.BOOLEAN, "true", "Serve the admin API, over gRPC");
+            KEYS.of("admin.enabled", Types.BOOLEAN, "true", "Enable the gRPC admin API");
 
     static final Key<BindAddress> BIND =
             KEYS.of(
                     "admin.bind",
                     Types.BIND,
                     "127.0.0.1:9883",
-                    "HOST:PORT of the admin API; port 0 for a free one");
+                    "HOST:PORT of the admin API; port 0 picks a free port");
 
     static final Key<Path> TOKENS =
             KEYS.optional(
                     "admin.tokens",
                     Types.PATH,
                     "admin-tokens",
-                    "File of who may call: lines of NAME, read, operate or admin, and SHA-256 of"
-                            + " the token");
+                    "API token file; each line has a name, a role (read, operate or admin) and the token's SHA-256 hash");
 
     static final Key<List<String>> USERS =
             KEYS.optional(
                     "admin.users",
                     AdminTlsConfig.ROLES,
                     "ana=admin, ben=read",
-                    "Roles of users of auth.passwords.file, who then log in with their passwords");
+                    "Admin API roles for users in auth.passwords.file, who log in with their passwords");
 
     static final Key<List<Network>> TRUSTED_PROXIES =
             KEYS.optional(
@@ -66,7 +65,7 @@ public record AdminConfig(
                     "admin.allowPlaintext",
                     Types.BOOLEAN,
                     "false",
-                    "Let other hosts call without TLS; for where something else encrypts");
+                    "Allow remote calls without TLS, for example behind a service mesh or a proxy that terminates TLS");
 
     public static AdminConfig from(Values values, Problems problems) {
         AdminConfig config =
@@ -98,14 +97,14 @@ public record AdminConfig(
         if (address.isLoopback()) {
             return;
         }
-        String open = key.path() + " " + address + " lets other hosts call, ";
+        String open = key.path() + " " + address + " accepts remote calls, ";
         if (tls.isEmpty() && !values.get(ALLOW_PLAINTEXT)) {
             problems.add(
                     values.origin(key.path()),
                     open
-                            + "and without TLS whoever reads the network gets their tokens: set"
-                            + " admin.tls.certificate and admin.tls.privateKey, or bind 127.0.0.1,"
-                            + " or set admin.allowPlaintext where something else encrypts");
+                            + "but without TLS their tokens can be intercepted: set admin.tls.certificate and"
+                            + " admin.tls.privateKey, or bind 127.0.0.1, or set admin.allowPlaintext if another layer"
+                            + " encrypts the traffic");
         }
         if (tokens.isEmpty()
                 && users.isEmpty()
@@ -113,8 +112,8 @@ public record AdminConfig(
             problems.add(
                     values.origin(key.path()),
                     open
-                            + "and none of them could log in: set admin.tokens, or"
-                            + " admin.tls.clientCa and admin.tls.clients, or bind 127.0.0.1");
+                            + "but no remote caller could authenticate: set admin.tokens, or admin.tls.clientCa and"
+                            + " admin.tls.clients, or bind 127.0.0.1");
         }
     }
 }

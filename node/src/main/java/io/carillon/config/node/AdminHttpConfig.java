@@ -23,21 +23,22 @@ public record AdminHttpConfig(BindAddress bind, boolean chosen, int requestRate)
                     "admin.http.enabled",
                     Types.BOOLEAN,
                     "true",
-                    "Serve the console, and the admin API as JSON");
+                    "Enable the web console and the HTTP/JSON admin API");
 
     static final Key<BindAddress> BIND =
             KEYS.of(
                     "admin.http.bind",
                     Types.BIND,
                     STANDARD,
-                    "HOST:PORT of both; if it is not set and the default port is taken, a free one");
+                    "HOST:PORT of the console and HTTP API; if unset and the default port is in use, a free port"
+                            + " is picked");
 
     static final Key<Integer> REQUEST_RATE =
             KEYS.of(
                     "admin.http.requestRate",
                     Types.integer(1, 1_000_000),
                     "2000",
-                    "Most requests a second from one address");
+                    "Rate limit in requests per second per address");
 
     /** Empty if it is switched off. */
     static Optional<AdminHttpConfig> from(Values values, BindAddress grpc) {

@@ -57,14 +57,14 @@ public record AdminTlsConfig(
                     PREFIX + "clientCa",
                     Types.PATH,
                     "clients-ca.pem",
-                    "PEM file of the authorities that sign callers' certificates");
+                    "CA certificates (PEM) for verifying callers' client certificates (mTLS)");
 
     static final Key<List<String>> CLIENTS =
             KEYS.optional(
                     PREFIX + "clients",
                     ROLES,
                     "grafana=read, ops=admin",
-                    "Roles of callers' certificates by the common name of their subject");
+                    "Roles for client certificates, by the subject's common name (CN)");
 
     public AdminTlsConfig {
         clients = Map.copyOf(clients);

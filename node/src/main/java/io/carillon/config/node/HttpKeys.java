@@ -17,7 +17,7 @@ public final class HttpKeys {
                     "http.bind",
                     Types.BIND,
                     "127.0.0.1:9464",
-                    "Address of /metrics, /health/live and /health/ready; it has no log-in");
+                    "HOST:PORT of /metrics, /health/live and /health/ready, which are unauthenticated");
 
     private HttpKeys() {}
 }

@@ -25,18 +25,14 @@ public record LogConfig(Format format, Level level) {
     public static final KeyGroup KEYS = new KeyGroup();
 
     public static final Key<Format> FORMAT =
-            KEYS.of(
-                    "log.format",
-                    Types.choice(Format.class),
-                    "text",
-                    "Form of a line: text or json");
+            KEYS.of("log.format", Types.choice(Format.class), "text", "Log format: text or json");
 
     static final Key<Level> LEVEL =
             KEYS.of(
                     "log.level",
                     Types.choice(Level.class),
                     "info",
-                    "Least important lines to write: error, warn, info, debug or trace");
+                    "Log level: error, warn, info, debug or trace");
 
     public static LogConfig from(Values values) {
         return new LogConfig(values.get(FORMAT), values.get(LEVEL));

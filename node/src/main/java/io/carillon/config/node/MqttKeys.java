@@ -17,115 +17,115 @@ public final class MqttKeys {
                     "mqtt.maxConnections",
                     Types.integer(1, 10_000_000),
                     "100000",
-                    "Most connections at once; further ones are refused");
+                    "Maximum concurrent connections; further ones are rejected");
 
     public static final Key<Integer> MAX_CONNECTIONS_PER_ADDRESS =
             KEYS.of(
                     "mqtt.maxConnectionsPerAddress",
                     Units.asInt(Units.orWord("off", 0, Units.count(1, 10_000_000))),
                     "off",
-                    "Most connections from one address; clients behind one router share theirs");
+                    "Maximum connections per address; clients behind the same NAT share this limit");
 
     public static final Key<Integer> MAX_CONNECTIONS_PER_USER =
             KEYS.of(
                     "mqtt.maxConnectionsPerUser",
                     Units.asInt(Units.orWord("off", 0, Units.count(1, 10_000_000))),
                     "off",
-                    "Most connections of one user to this node");
+                    "Maximum connections per user on this node");
 
     public static final Key<Integer> IPV6_PREFIX_LENGTH =
             KEYS.of(
                     "mqtt.ipv6PrefixLength",
                     Types.integer(32, 128),
                     "64",
-                    "IPv6 addresses that begin with as many equal bits count as one for limits by"
-                            + " address; 128 for each by itself");
+                    "IPv6 prefix length that counts as one address in per-address limits; 128 counts each"
+                            + " address separately");
 
     public static final Key<Integer> CONNECTION_RATE_PER_ADDRESS =
             KEYS.of(
                     "mqtt.connectionRate.perAddress",
                     Units.asInt(Units.orWord("off", 0, Units.count(1, 1_000_000))),
                     "off",
-                    "Most new connections a second from one address; further ones are closed at once");
+                    "Rate limit in new connections per second per address; excess connections are closed immediately");
 
     public static final Key<Integer> CONNECTION_RATE_BURST =
             KEYS.of(
                     "mqtt.connectionRate.burst",
                     Units.asInt(Units.count(1, 1_000_000)),
                     "100",
-                    "How many of these may come at once, as after a failure of a router");
+                    "Burst size of the connection rate limit, for example for reconnects after a network outage");
 
     public static final Key<Integer> FLAPPING_CONNECTS =
             KEYS.of(
                     "mqtt.flapping.connects",
                     Units.asInt(Units.orWord("off", 0, Units.count(2, 1_000_000))),
                     "off",
-                    "How often one client id may connect within the next; more bans it (carillonctl"
-                            + " ban list)");
+                    "Flapping detection: a client ID that connects more often than this within the window is"
+                            + " banned (see carillonctl ban list)");
 
     public static final Key<Long> FLAPPING_WITHIN =
             KEYS.of(
                     "mqtt.flapping.within",
                     Units.millis("1s", "1d"),
                     "1m",
-                    "The time in which that is counted");
+                    "Time window for flapping detection");
 
     public static final Key<Long> FLAPPING_BAN =
             KEYS.of(
                     "mqtt.flapping.ban",
                     Units.millis("1s", "30d"),
                     "5m",
-                    "How long the client id is banned then");
+                    "Ban duration for a flapping client ID");
 
     public static final Key<Long> OVERLOAD_LOOP_DELAY =
             KEYS.of(
                     "mqtt.overload.loopDelay",
                     Units.orWord("off", 0, Units.millis("10ms", "1m")),
                     "5s",
-                    "Delay of event loops from which on new clients are refused for a while, and then"
-                            + " publishers are not read from");
+                    "Overload protection: event loop delay at which the node first rejects new clients, then"
+                            + " applies backpressure to publishers");
 
     public static final Key<Integer> OVERLOAD_HEAP_PERCENT =
             KEYS.of(
                     "mqtt.overload.heapPercent",
                     Units.asInt(Units.orWord("off", 0, Units.count(1, 100))),
                     "90",
-                    "The same for how full the heap still is after a collection, in percent");
+                    "Overload protection: threshold for heap usage after garbage collection, in percent");
 
     public static final Key<Long> CONNECT_TIMEOUT =
             KEYS.of(
                     "mqtt.connectTimeout",
                     Units.millis("100ms", "10m"),
                     "10s",
-                    "Longest time from the connection to an accepted CONNECT, TLS included");
+                    "Time limit from opening a connection to an accepted CONNECT, including the TLS handshake");
 
     public static final Key<Integer> MAX_CONNECT_SIZE =
             KEYS.of(
                     "mqtt.maxConnectSize",
                     Units.asInt(Units.bytes("128", "16MiB")),
                     "64KiB",
-                    "Largest CONNECT or AUTH, its will included, of a client not yet accepted");
+                    "Maximum size of a CONNECT or AUTH packet before authentication, including the last will");
 
     public static final Key<Long> KEEP_ALIVE_MAX =
             KEYS.of(
                     "mqtt.keepAliveMax",
                     Units.orWord("off", 0, Units.millis("1s", "65535s")),
                     "off",
-                    "Longest keep-alive, and that of clients that ask for none; off for no limit");
+                    "Maximum keep-alive, also applied to clients that request none; off for no limit");
 
     public static final Key<Integer> CLIENT_ID_MAX_BYTES =
             KEYS.of(
                     "mqtt.clientIdMaxBytes",
                     Types.integer(23, 65_535),
                     "1024",
-                    "Longest client id, in bytes of UTF-8");
+                    "Maximum client ID length in UTF-8 bytes");
 
     public static final Key<Boolean> ALLOW_EMPTY_CLIENT_ID =
             KEYS.of(
                     "mqtt.allowEmptyClientId",
                     Types.BOOLEAN,
                     "true",
-                    "Give an id to clients that connect without one");
+                    "Assign a client ID to clients that connect without one");
 
     public static final Key<Integer> MAX_PACKET_SIZE =
             KEYS.clusterWide(
@@ -133,21 +133,21 @@ public final class MqttKeys {
                     // The largest remaining length and its five bytes of header.
                     Units.asInt(Units.bytes("1KiB", "268435460")),
                     "1MiB",
-                    "Largest packet that clients may send");
+                    "Maximum size of a packet from a client");
 
     public static final Key<Integer> MAX_TOPIC_BYTES =
             KEYS.clusterWide(
                     "mqtt.maxTopicBytes",
                     Types.integer(64, 65_535),
                     "4096",
-                    "Longest topic or topic filter, in bytes of UTF-8; 65535 is what MQTT allows");
+                    "Maximum topic or topic filter length in UTF-8 bytes; MQTT allows up to 65535");
 
     public static final Key<Integer> MAX_TOPIC_LEVELS =
             KEYS.of(
                     "mqtt.maxTopicLevels",
                     Types.integer(8, 65_535),
                     "128",
-                    "Most levels of a topic or topic filter");
+                    "Maximum levels in a topic or topic filter");
 
     public static final Key<Boolean> REJECT_CONTROL_CHARACTERS =
             KEYS.of(
@@ -161,78 +161,78 @@ public final class MqttKeys {
                     "mqtt.maxUserProperties",
                     Types.integer(0, 10_000),
                     "64",
-                    "Most user properties of a packet");
+                    "Maximum user properties per packet");
 
     public static final Key<Boolean> VALIDATE_PAYLOAD_FORMAT =
             KEYS.of(
                     "mqtt.validatePayloadFormat",
                     Types.BOOLEAN,
                     "false",
-                    "Refuse payloads that are said to be UTF-8 and aren't");
+                    "Reject payloads that are marked as UTF-8 (Payload Format Indicator) but are invalid");
 
     public static final Key<Integer> RECEIVE_MAX =
             KEYS.of(
                     "mqtt.receiveMax",
                     Types.integer(1, 65_535),
                     "256",
-                    "Most unacknowledged QoS 1 and 2 messages from one client");
+                    "Maximum in-flight QoS 1 and 2 messages from a client (the broker's Receive Maximum)");
 
     public static final Key<Integer> MAX_INFLIGHT =
             KEYS.of(
                     "mqtt.maxInflight",
                     Types.integer(1, 65_535),
                     "64",
-                    "Most unacknowledged QoS 1 and 2 messages to one client");
+                    "Maximum in-flight QoS 1 and 2 messages to a client");
 
     public static final Key<Integer> MAX_INFLIGHT_FAST =
             KEYS.of(
                     "mqtt.maxInflightFast",
                     Types.integer(1, 65_535),
                     "1024",
-                    "The same for a transient session while its client acknowledges promptly, up to 5 per second of keep-alive; where"
-                            + " only mqtt.maxInflight is set, that number");
+                    "In-flight window for a transient (clean) session while its client acknowledges promptly,"
+                            + " capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies");
 
     public static final Key<Integer> TOPIC_ALIAS_MAX =
             KEYS.of(
                     "mqtt.topicAliasMax",
                     Types.integer(0, 65_535),
                     "32",
-                    "Most topic aliases that one client may use");
+                    "Maximum topic aliases that a client may use");
 
     public static final Key<Integer> OUTBOUND_TOPIC_ALIAS_MAX =
             KEYS.of(
                     "mqtt.outboundTopicAliasMax",
                     Types.integer(0, 65_535),
                     "32",
-                    "Most topic aliases towards one client that allows them");
+                    "Maximum topic aliases that the broker uses toward a client that allows them");
 
     public static final Key<Long> PUBLISH_TIMEOUT =
             KEYS.of(
                     "mqtt.publishTimeout",
                     Units.millis("100ms", "10m"),
                     "30s",
-                    "Longest wait for a message to be stored; then it is not acknowledged");
+                    "Time limit for storing a message; on timeout it is not acknowledged");
 
     public static final Key<Long> PUBLISH_RATE_MESSAGES =
             KEYS.of(
                     "mqtt.publishRate.messages",
                     Units.orWord("off", 0, Units.count(1, 10_000_000)),
                     "off",
-                    "Most messages a second from one client; it is read from more slowly beyond");
+                    "Publish rate limit in messages per second per client, enforced by backpressure");
 
     public static final Key<Long> PUBLISH_RATE_BYTES =
             KEYS.of(
                     "mqtt.publishRate.bytes",
                     Units.orWord("off", 0, Units.bytes("1KiB", "1TiB")),
                     "off",
-                    "The same in bytes of topic and payload");
+                    "Publish rate limit in topic and payload bytes per second per client");
 
     public static final Key<Integer> MAX_QOS =
             KEYS.of(
                     "mqtt.maxQos",
                     Types.integer(0, 2),
                     "2",
-                    "Highest QoS of messages and subscriptions: 0, 1 or 2");
+                    "Maximum QoS of messages and subscriptions: 0, 1 or 2");
 
     public static final Key<Boolean> WILDCARD_SUBSCRIPTIONS =
             KEYS.of(
@@ -267,93 +267,93 @@ public final class MqttKeys {
                     "mqtt.sessionExpiryMax",
                     Units.orWord("never", NEVER * 1_000, Units.millis("0", "49709d")),
                     "7d",
-                    "Longest life of a session whose client is away; never for no limit");
+                    "Maximum Session Expiry Interval: how long an offline client's session is kept; never for no limit");
 
     public static final Key<Integer> MAX_SUBSCRIPTIONS_PER_CLIENT =
             KEYS.clusterWide(
                     "mqtt.maxSubscriptionsPerClient",
                     Types.integer(1, 10_000_000),
                     "10000",
-                    "Most subscriptions of one client");
+                    "Maximum subscriptions per client");
 
     public static final Key<Long> SESSIONS_MAX_BYTES =
             KEYS.of(
                     "mqtt.sessions.maxBytes",
                     Units.bytes("64KiB", "1024TiB"),
                     "8GiB",
-                    "Most bytes of durable sessions, about: ids, wills and filters; then new ones"
-                            + " are refused; by default at most half of the heap");
+                    "Approximate size limit for all durable (persistent) sessions, counting IDs, wills and"
+                            + " filters; beyond it new sessions are rejected. Defaults to at most half of the heap");
 
     public static final Key<Long> SESSIONS_MAX_BYTES_PER_USER =
             KEYS.clusterWide(
                     "mqtt.sessions.maxBytesPerUser",
                     Units.orWord("off", 0, Units.bytes("1KiB", "1024TiB")),
                     "off",
-                    "The same for the sessions of one user");
+                    "Approximate size limit for the durable sessions of one user");
 
     public static final Key<Long> OUTBOUND_MAX_BYTES =
             KEYS.of(
                     "mqtt.outbound.maxBytes",
                     Units.bytes("16KiB", "1GiB"),
                     "1MiB",
-                    "Most bytes waiting for one slow client; beyond it QoS 0 messages are dropped;"
-                            + " by default less on a small machine");
+                    "Maximum bytes buffered for a slow consumer before QoS 0 messages are dropped; the default"
+                            + " is lower on small machines");
 
     public static final Key<Long> OUTBOUND_SLOW_READER_TIMEOUT =
             KEYS.of(
                     "mqtt.outbound.slowReaderTimeout",
                     Units.millis("1s", "1h"),
                     "30s",
-                    "Longest time that as many bytes may wait; then the client is disconnected");
+                    "How long a slow consumer's buffer may stay full before it is disconnected");
 
     public static final Key<Integer> QUEUE_MAX_MESSAGES =
             KEYS.clusterWide(
                     "mqtt.queue.maxMessages",
                     Types.integer(1, 100_000_000),
                     "100000",
-                    "Most messages that wait for one client; they wait on disk");
+                    "Maximum messages in a client's queue; offline queues are stored on disk");
 
     public static final Key<Long> QUEUE_MAX_BYTES =
             KEYS.clusterWide(
                     "mqtt.queue.maxBytes",
                     Units.bytes("1KiB", "1TiB"),
                     "64MiB",
-                    "Most bytes that wait for one client");
+                    "Maximum bytes in a client's queue");
 
     public static final Key<QueuePolicy> QUEUE_POLICY =
             KEYS.clusterWide(
                     "mqtt.queue.policy",
                     Types.choice(QueuePolicy.class),
                     "reject-new",
-                    "What a full queue loses: reject-new (the new message) or drop-oldest");
+                    "Overflow policy for a full queue: reject-new (drop the new message) or drop-oldest");
 
     public static final Key<Boolean> QUEUE_QOS0_WHILE_OFFLINE =
             KEYS.clusterWide(
                     "mqtt.queue.qos0WhileOffline",
                     Types.BOOLEAN,
                     "false",
-                    "Queue QoS 0 messages too for clients that are not connected");
+                    "Also queue QoS 0 messages for offline clients");
 
     public static final Key<Boolean> RETAINED_ENABLED =
             KEYS.clusterWide(
                     "mqtt.retained.enabled",
                     Types.BOOLEAN,
                     "true",
-                    "Keep retained messages; if not, clients are told and retaining is refused");
+                    "Support retained messages; if false, CONNACK reports that and retained publishes are rejected");
 
     public static final Key<Integer> RETAINED_MAX_MESSAGES =
             KEYS.clusterWide(
                     "mqtt.retained.maxMessages",
                     Types.integer(0, 1_000_000_000),
                     "1000000",
-                    "Most retained messages; further topics are refused, kept ones may change");
+                    "Maximum retained messages; at the limit new topics are rejected, but existing ones can be updated");
 
     public static final Key<Long> RETAINED_MAX_BYTES =
             KEYS.clusterWide(
                     "mqtt.retained.maxBytes",
                     Units.bytes("0", "1024TiB"),
                     "1GiB",
-                    "Most bytes of retained messages, on disk");
+                    "Maximum total size of retained messages on disk");
 
     private MqttKeys() {}
 }

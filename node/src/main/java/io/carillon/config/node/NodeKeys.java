@@ -23,44 +23,43 @@ public final class NodeKeys {
                             "a node name: 1 to 63 letters, digits, '.', '_' or '-', the first a"
                                     + " letter or digit"),
                     "node-1",
-                    "Name of this node; without it the name of the host");
+                    "Node name; defaults to the host name");
 
     public static final Key<Path> DATA_DIR =
             KEYS.of(
                     "node.dataDir",
                     Types.PATH,
                     "./data",
-                    "Folder of sessions, queues and retained messages; made if it isn't there");
+                    "Data directory for sessions, queues and retained messages; created if missing");
 
     public static final Key<Long> SHUTDOWN_DELAY =
             KEYS.of(
                     "node.shutdownDelay",
                     Units.millis("0", "10m"),
                     "0",
-                    "How long a node that stops or is drained lets clients in while load balancers"
-                            + " notice that it is not ready; part of node.shutdownTimeout");
+                    "How long a stopping or draining node keeps accepting clients while load balancers detect"
+                            + " that it is not ready; counts toward node.shutdownTimeout");
 
     public static final Key<Long> SHUTDOWN_TIMEOUT =
             KEYS.of(
                     "node.shutdownTimeout",
                     Units.millis("1s", "1h"),
                     "30s",
-                    "Longest time from SIGTERM to the end of the process");
+                    "Time limit for a graceful shutdown, from SIGTERM to exit");
 
     public static final Key<Integer> EVENT_LOOPS =
             KEYS.of(
                     "node.eventLoops",
                     Types.integer(0, 1_024),
                     "0",
-                    "Threads that serve connections; 0: one for each processor");
+                    "Event loop threads for client connections; 0 for one per CPU core");
 
     public static final Key<IoTransport> IO =
             KEYS.of(
                     "node.io",
                     Types.choice(IoTransport.class),
                     "auto",
-                    "How sockets of clients are served: auto (epoll, or nio without it), epoll,"
-                            + " io_uring or nio");
+                    "I/O transport for client sockets: auto (epoll if available, otherwise nio), epoll, io_uring or nio");
 
     private NodeKeys() {}
 
@@ -68,8 +67,7 @@ public final class NodeKeys {
         if (values.get(SHUTDOWN_DELAY) >= values.get(SHUTDOWN_TIMEOUT)) {
             problems.add(
                     values.origin(SHUTDOWN_DELAY.path()),
-                    "node.shutdownDelay has to be shorter than node.shutdownTimeout, which ends"
-                            + " the process");
+                    "node.shutdownDelay has to be shorter than node.shutdownTimeout, after which the process exits");
         }
     }
 }

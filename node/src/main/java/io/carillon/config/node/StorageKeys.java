@@ -15,47 +15,45 @@ public final class StorageKeys {
                     "storage.fsync",
                     new FsyncType(),
                     "always",
-                    "When writes reach the disk: always (before each acknowledgement), an interval"
-                            + " such as 100ms, or os");
+                    "When to fsync writes: always (before each acknowledgement), at an interval such as 100ms,"
+                            + " or os (left to the operating system)");
 
     public static final Key<Long> BLOCK_CACHE =
             KEYS.of(
                     "storage.blockCache",
                     Units.bytes("1MiB", "1TiB"),
                     "64MiB",
-                    "Memory for blocks read from disk, outside the Java heap; by default less on a"
-                            + " small machine");
+                    "Off-heap cache for blocks read from disk; the default is lower on small machines");
 
     public static final Key<Long> WRITE_BUFFERS =
             KEYS.of(
                     "storage.writeBuffers",
                     Units.bytes("4MiB", "64GiB"),
                     "64MiB",
-                    "Memory for writes not yet in a table file, outside the Java heap; by default"
-                            + " less on a small machine");
+                    "Off-heap memory for writes not yet flushed to table files; the default is lower on small machines");
 
     public static final Key<Long> DISK_FREE_MIN =
             KEYS.of(
                     "storage.diskFreeMin",
                     Units.bytes("0", "1TiB"),
                     "256MiB",
-                    "With less free disk than this, what must be stored is refused");
+                    "Minimum free disk space; below it, messages that must be stored are rejected");
 
     public static final Key<Path> BACKUP_DIR =
             KEYS.optional(
                     "storage.backupDir",
                     Types.PATH,
                     "/var/backups/carillon",
-                    "Folder of backups, best on the same disk: they share files then; without it"
-                            + " backups in node.dataDir");
+                    "Backup directory; defaults to backups in node.dataDir. On the same file system, backups"
+                            + " share files through hard links");
 
     public static final Key<Boolean> SALVAGE =
             KEYS.of(
                     "storage.salvage",
                     Types.BOOLEAN,
                     "false",
-                    "Start although the log is damaged, without what follows the damage; for one"
-                            + " start");
+                    "Start despite a corrupt write-ahead log, discarding everything after the corruption; set it"
+                            + " for one start only");
 
     private StorageKeys() {}
 }

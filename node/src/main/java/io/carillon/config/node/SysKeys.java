@@ -13,7 +13,7 @@ public final class SysKeys {
                     "sys.interval",
                     Units.orWord("off", 0, Units.millis("1s", "1d")),
                     "10s",
-                    "Time between updates of the topics under $SYS; off for none");
+                    "Update interval of the $SYS topics; off disables them");
 
     private SysKeys() {}
 }

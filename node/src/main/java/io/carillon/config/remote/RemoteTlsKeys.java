@@ -38,36 +38,36 @@ public final class RemoteTlsKeys {
                                 "false",
                                 "true",
                                 Key.Kind.PLAIN,
-                                "Whether it connects by TLS; false if absent"));
+                                "Connect over TLS; defaults to false"));
         ca =
                 keys.optional(
                         prefix + "ca",
                         Types.PATH,
                         "remote-ca.pem",
-                        "PEM file of who signs "
+                        "CA certificates (PEM) for verifying "
                                 + server
-                                + "'s certificate; without it those that Java knows");
+                                + "; defaults to the Java trust store");
         certificate =
                 keys.optional(
                         prefix + "certificate",
                         Types.PATH,
                         owner + ".pem",
-                        "PEM file of the certificate by which this broker proves itself, with its chain");
+                        "Client certificate chain (PEM) for mutual TLS (mTLS)");
         privateKey =
                 keys.optional(
                         prefix + "privateKey",
                         Types.PATH,
                         owner + ".key",
-                        "PEM file of that certificate's private key");
+                        "Private key (PEM) of the client certificate");
         privateKeyPassword = keys.privateKeyPassword(prefix);
         verifyHost =
                 keys.of(
                         prefix + "verifyHost",
                         Types.BOOLEAN,
                         "true",
-                        "Whether "
+                        "Verify that "
                                 + server
-                                + "'s certificate has to be for its configured address");
+                                + "'s certificate matches its configured host name");
     }
 
     public KeyGroup group() {

@@ -91,9 +91,9 @@ public record Field(Kind kind, List<String> path, @Nullable TimeUnit epoch) {
         }
         throw new InvalidValue(
                 Types.quote("${" + name + "}")
-                        + " is no field of a message; there are "
+                        + " is not a message field; use "
                         + String.join(", ", new TreeSet<>(PLAIN.keySet()))
-                        + ", topic[N], payload.MEMBER, payload[\"MEMBER\"] and property.NAME");
+                        + ", topic[N], payload.MEMBER, payload[\"MEMBER\"] or property.NAME");
     }
 
     private static List<String> steps(String name) {

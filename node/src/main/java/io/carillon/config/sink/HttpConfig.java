@@ -35,31 +35,33 @@ public record HttpConfig(
                     "sinks.*.http.url",
                     UrlTemplate.TYPE,
                     UrlTemplate.EXAMPLE,
-                    "Where messages are posted; path and query may have fields");
+                    "URL to POST messages to; path and query may contain template fields");
     private static final Key<Boolean> ARRAY =
             KEYS.of(
                     "sinks.*.http.array",
                     Types.BOOLEAN,
                     "false",
-                    "Whether a request has a JSON array of messages instead of one");
+                    "Send a JSON array of messages per request instead of a single message");
     private static final Key<Template> BODY =
             KEYS.optional(
                     "sinks.*.http.body",
                     Template.BODY,
                     "{\"celsius\": ${payload.temperature}}",
-                    "Template of the body, or of each element; without it the payload, or all fields");
+                    "Template for the body or for each array element; defaults to the payload, or to all fields"
+                            + " in an array");
     private static final Key<Map<String, Template>> HEADERS =
             KEYS.optional(
                     "sinks.*.http.headers",
                     new Mapping<>(HEADER, "the name of a header", Template.TYPE),
                     "X-Device=${client}",
-                    "Templates of more headers, by name");
+                    "Templates for additional HTTP headers, by name");
     private static final Key<String> TOKEN_HEADER =
             KEYS.of(
                     "sinks.*.http.tokenHeader",
                     Types.text(HEADER, "the name of a header"),
                     "Authorization",
-                    "Carries a password that has no user: this one as a bearer token, any other as it is");
+                    "Header for a password without a user: Authorization sends it as a bearer token, any other"
+                            + " header verbatim");
 
     static boolean asksForTls(SinkValues sink) {
         return sink.find(URL).filter(UrlTemplate::isSecure).isPresent();
@@ -91,7 +93,8 @@ public record HttpConfig(
     private static void checkUrl(SinkValues sink, UrlTemplate url, SinkLogin login) {
         if (sink.get(ARRAY) && url.hasFields()) {
             sink.refuse(
-                    URL, "has a field of a message, and a request has many; put it into the body");
+                    URL,
+                    "uses a message field, but a request contains many messages; move the field to the body");
         }
         if (login.tls().isPresent() && !asksForTls(sink)) {
             sink.refuse(URL, "has to begin with https://, since " + sink.path("tls") + " is set");
@@ -108,16 +111,17 @@ public record HttpConfig(
     private static void checkHeader(SinkValues sink, String name, Template value) {
         String cause = null;
         if (OWN_HEADERS.matcher(name).matches()) {
-            cause = "is set by the sink itself; leave it out";
+            cause = "is set by the sink itself; remove it";
         } else if (name.equalsIgnoreCase("Authorization")) {
             cause =
-                    "is a secret, which would be shown; use "
+                    "is a secret and would be displayed unmasked; use "
                             + sink.path("password")
                             + " or passwordFile";
         } else if (!HEADER_TEXT.matcher(String.join("", value.texts())).matches()) {
-            cause = "has characters outside ASCII, which no header may";
+            cause = "has characters outside ASCII, which HTTP headers do not allow";
         } else if (sink.get(ARRAY) && !value.fields().isEmpty()) {
-            cause = "has a field of a message, and a request has many; put it into the body";
+            cause =
+                    "uses a message field, but a request contains many messages; move the field to the body";
         }
         if (cause != null) {
             sink.problems()

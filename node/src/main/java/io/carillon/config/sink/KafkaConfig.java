@@ -77,17 +77,21 @@ public record KafkaConfig(
                     "sinks.*.kafka.servers",
                     Types.list(Types.REACHABLE),
                     "kafka-1:9092, kafka-2:9092",
-                    "HOST:PORT of some of Kafka's brokers");
+                    "Kafka bootstrap servers, as HOST:PORT");
     private static final Key<Template> TOPIC =
-            KEYS.of("sinks.*.kafka.topic", Template.TYPE, "mqtt", "Template of a record's topic");
+            KEYS.of("sinks.*.kafka.topic", Template.TYPE, "mqtt", "Template for the Kafka topic");
     private static final Key<Template> KEY =
             KEYS.of(
                     "sinks.*.kafka.key",
                     Template.BODY,
                     "${topic}",
-                    "Template of its key, which chooses the partition");
+                    "Template for the record key, which determines the partition");
     private static final Key<Template> VALUE =
-            KEYS.of("sinks.*.kafka.value", Template.BODY, "${payload}", "Template of its value");
+            KEYS.of(
+                    "sinks.*.kafka.value",
+                    Template.BODY,
+                    "${payload}",
+                    "Template for the record value");
     private static final Key<Boolean> TOMBSTONES =
             KEYS.of(
                     "sinks.*.kafka.tombstones",
@@ -102,7 +106,7 @@ public record KafkaConfig(
                             "the name of a header",
                             Template.TYPE),
                     "client=${client}",
-                    "Templates of its headers, by name");
+                    "Templates for record headers, by name");
     private static final Key<Compression> COMPRESSION =
             KEYS.of(
                     "sinks.*.kafka.compression",
@@ -114,29 +118,29 @@ public record KafkaConfig(
                     "sinks.*.kafka.sasl",
                     Types.choice(Sasl.class),
                     "none",
-                    "Log-in with user and password: none, plain, scram-sha-256, scram-sha-512 or oauthbearer");
+                    "SASL mechanism: none, plain, scram-sha-256, scram-sha-512 or oauthbearer");
     private static final Key<URI> TOKEN_URL =
             KEYS.optional(
                     "sinks.*.kafka.tokenUrl",
                     ServiceUrl.TYPE,
                     "https://login.example.org/token",
-                    "For oauthbearer: gives tokens for user and password as client id and secret");
+                    "For oauthbearer: the OAuth token endpoint; user and password are the client ID and secret");
     private static final Key<String> POSITIONS =
             KEYS.of(
                     "sinks.*.kafka.positionsTopic",
                     Types.text(
                             Pattern.compile("[A-Za-z0-9._-]{1,249}"), "the name of a Kafka topic"),
                     "carillon-positions",
-                    "Compacted topic that says how far each queue was passed on; made if it isn't there");
+                    "Compacted topic that stores each queue's committed position; created if missing");
     private static final Key<Map<String, String>> PROPERTIES =
             KEYS.optional(
                     "sinks.*.kafka.properties",
                     new Mapping<>(
                             Pattern.compile("[a-z][a-z0-9._-]*"),
-                            "the name of a setting of Kafka's producer",
+                            "the name of a Kafka producer property",
                             Types.text(Pattern.compile("\\P{Cntrl}*"), "one line")),
                     "max.request.size=16777216",
-                    "Settings of Kafka's producer, by name");
+                    "Additional Kafka producer properties, by name");
 
     static Optional<TargetConfig> from(SinkValues sink, SinkLogin login) {
         check(sink, login);
@@ -162,7 +166,7 @@ public record KafkaConfig(
                 || !NAME_CHARACTERS.matcher(String.join("", sink.get(TOPIC).texts())).matches()) {
             sink.refuse(
                     TOPIC,
-                    "is no name of a Kafka topic, which has letters, digits, '.', '_' and '-'");
+                    "is not a valid Kafka topic name; use letters, digits, '.', '_' and '-'");
         }
         boolean logsIn = sink.get(SASL) != Sasl.NONE;
         if (logsIn && (login.user().isEmpty() || !login.hasPassword())) {
@@ -178,9 +182,9 @@ public record KafkaConfig(
                     .add(
                             "sink "
                                     + sink.name()
-                                    + " has a user or password: "
+                                    + " has a user or password: set "
                                     + SASL.path(sink.name())
-                                    + " has to say how it logs in");
+                                    + " to choose the SASL mechanism");
         }
         if (sink.get(SASL) == Sasl.OAUTHBEARER) {
             var _ = sink.require(TOKEN_URL);
@@ -189,13 +193,13 @@ public record KafkaConfig(
             Origin origin = sink.origin(PROPERTIES).of(property);
             String path = PROPERTIES.path(sink.name()) + "." + property;
             if (FIXED.contains(property)) {
-                sink.problems().add(origin, path + " is set by the sink itself; leave it out");
+                sink.problems().add(origin, path + " is set by the sink itself; remove it");
             } else if (SECRET.matcher(property).matches()) {
                 sink.problems()
                         .add(
                                 origin,
                                 path
-                                        + " is a secret, which would be shown; use "
+                                        + " is a secret and would be displayed unmasked; use "
                                         + sink.path("password")
                                         + " or "
                                         + sink.path("tls"));

@@ -45,7 +45,7 @@ public record PostgresConfig(
                     "sinks.*.postgres.url",
                     new TargetUrl(List.of("postgresql", "postgres"), EXAMPLE),
                     EXAMPLE,
-                    "The database; options of PostgreSQL's JDBC driver may follow a ?");
+                    "Database URL; PostgreSQL JDBC driver options may follow a ?");
 
     private static final Key<String> TABLE =
             KEYS.of(
@@ -54,7 +54,7 @@ public record PostgresConfig(
                             Pattern.compile("([^.\\p{Cntrl}]{1,63}\\.)?[^.\\p{Cntrl}]{1,63}"),
                             "TABLE or SCHEMA.TABLE"),
                     "mqtt_messages",
-                    "The table; without columns it is made if it isn't there");
+                    "Target table; created if missing, unless columns is set");
 
     private static final Key<Map<String, Template>> COLUMNS =
             KEYS.optional(
@@ -64,7 +64,7 @@ public record PostgresConfig(
                             "the name of a column",
                             Template.BODY),
                     "time=${time}, device=${client}, celsius=${payload.temperature}",
-                    "Templates by the columns of a table of yours");
+                    "Templates for the columns of an existing table, by column name");
 
     private static final Key<List<String>> KEY_COLUMNS =
             KEYS.optional(

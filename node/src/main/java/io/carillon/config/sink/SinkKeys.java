@@ -33,55 +33,56 @@ public final class SinkKeys {
                     "sinks.*.topics",
                     Types.list(FILTER),
                     "sensors/#",
-                    "Topic filters of the messages that it passes on");
+                    "Topic filters of the messages to forward");
     private static final Key<Boolean> RETAINED =
             KEYS.of(
                     "sinks.*.retained",
                     Types.BOOLEAN,
                     "false",
-                    "Whether a new filter begins with the messages that are retained");
+                    "Also forward existing retained messages when a filter is added");
     private static final Key<Integer> PARALLEL =
             KEYS.of(
                     "sinks.*.parallel",
                     Types.integer(1, SinkConfig.PARALLEL_MAX),
                     "1",
-                    "Queues that share its topics and are passed on side by side; fixed at its first start");
+                    "Number of parallel queues, partitioned by topic; fixed when the sink first starts");
     private static final Key<WhenFull> WHEN_FULL =
             KEYS.of(
                     "sinks.*.whenFull",
                     Types.choice(WhenFull.class),
                     "slow",
-                    "At a full queue: slow (publishers are held back) or drop (the sink misses messages)");
+                    "Overflow policy for a full queue: slow (apply backpressure to publishers) or drop (the sink"
+                            + " misses messages)");
     private static final Key<Integer> QUEUE_MESSAGES_MAX =
             KEYS.of(
                     "sinks.*.queue.maxMessages",
                     Types.integer(1, 1_000_000_000),
                     "10000000",
-                    "Most messages that wait in each queue, on disk");
+                    "Maximum messages per queue, stored on disk");
     private static final Key<Long> QUEUE_BYTES_MAX =
             KEYS.of(
                     "sinks.*.queue.maxBytes",
                     Units.bytes("1KiB", "1TiB"),
                     "1GiB",
-                    "Most bytes that wait in each queue");
+                    "Maximum bytes per queue");
     private static final Key<Integer> BATCH_MESSAGES_MAX =
             KEYS.of(
                     "sinks.*.batch.maxMessages",
                     Types.integer(1, 50_000),
                     "5000",
-                    "Most messages in one transaction or array");
+                    "Maximum messages per batch (one transaction or JSON array)");
     private static final Key<Long> BATCH_BYTES_MAX =
             KEYS.of(
                     "sinks.*.batch.maxBytes",
                     Units.bytes("1KiB", "64MiB"),
                     "1MiB",
-                    "From so many bytes on it takes no more");
+                    "Size at which a batch is complete");
     private static final Key<Long> BATCH_AGE_MAX =
             KEYS.of(
                     "sinks.*.batch.maxAge",
                     Units.millis("0", "1m"),
                     "20ms",
-                    "How long a message waits for others to go with");
+                    "How long to wait for more messages before sending a batch");
     private static final Key<String> DEAD_LETTERS =
             KEYS.optional(
                     "sinks.*.deadLetters",
@@ -94,7 +95,7 @@ public final class SinkKeys {
                     "sinks.*.deadLetterQueue.maxMessages",
                     Types.integer(0, 1_000_000_000),
                     "1000000",
-                    "Most rejected messages kept for each queue; then whenFull applies. 0 keeps none");
+                    "Maximum dead letters per queue before whenFull applies; 0 keeps none");
     private static final Key<Long> DEAD_LETTER_BYTES_MAX =
             KEYS.of(
                     "sinks.*.deadLetterQueue.maxBytes",
@@ -106,13 +107,13 @@ public final class SinkKeys {
                     "sinks.*.timeout",
                     Units.millis("1s", "10m"),
                     "30s",
-                    "Longest wait for an answer of the target");
+                    "Timeout for requests to the target");
     private static final Key<Long> RETRY_MAX =
             KEYS.of(
                     "sinks.*.maxRetryDelay",
                     Units.millis("1s", "1d"),
                     "30s",
-                    "Longest time until it tries again; the first is a second");
+                    "Maximum retry backoff; the first retry is after one second");
     private static final Key<String> USER =
             KEYS.optional(
                     "sinks.*.user",
@@ -131,19 +132,19 @@ public final class SinkKeys {
                             null,
                             "secret",
                             Key.Kind.SECRET,
-                            "Its password or token; better given by the environment"));
+                            "Password or token for the target; prefer an environment variable or passwordFile"));
     private static final Key<Path> PASSWORD_FILE =
             KEYS.optional(
                     "sinks.*.passwordFile",
                     Types.PATH,
                     "history-password",
-                    "File with it instead, read at each connection");
+                    "File containing the password or token, read on every connect");
     private static final RemoteTlsKeys TLS = new RemoteTlsKeys("sinks", "sink", "the target");
 
     public static final Section SECTION =
             Section.of(
                     "sinks",
-                    "Where messages are passed on to, by a name. Each has one of postgres, kafka and http.",
+                    "Sinks that forward messages, by name. Each has one target: postgres, kafka or http.",
                     KEYS,
                     TLS.group(),
                     PostgresConfig.KEYS,
@@ -204,7 +205,7 @@ public final class SinkKeys {
         if (file.isPresent() && sink.find(PASSWORD).isPresent()) {
             sink.refuse(
                     PASSWORD_FILE,
-                    "and " + PASSWORD.path(sink.name()) + " are both set; leave one out");
+                    "and " + PASSWORD.path(sink.name()) + " are both set; remove one");
         }
         return new SinkLogin(
                 sink.find(USER),
@@ -241,12 +242,12 @@ public final class SinkKeys {
                 if (filter.isShared()) {
                     throw new InvalidValue(
                             Types.quote(text)
-                                    + " is a shared subscription; a sink shares its work by parallel");
+                                    + " is a shared subscription; use parallel to spread a sink's load");
                 }
                 return filter;
             } catch (InvalidTopic e) {
                 throw new InvalidValue(
-                        Types.quote(text) + " is no topic filter: " + e.getMessage());
+                        Types.quote(text) + " is not a valid topic filter: " + e.getMessage());
             }
         }
 

@@ -24,7 +24,8 @@ record TargetUrl(List<String> schemes, String example) implements ValueType<URI>
     public URI parse(String text) throws InvalidValue {
         if (SECRET.matcher(text).find()) {
             throw new InvalidValue(
-                    "the URL holds a password, which would be shown; give it as the sink's password or passwordFile");
+                    "the URL contains a password, which would be displayed unmasked; use the sink's password or"
+                            + " passwordFile");
         }
         try {
             URI url = new URI(text.replaceFirst("^jdbc:", ""));

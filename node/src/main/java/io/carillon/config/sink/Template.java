@@ -42,7 +42,7 @@ public record Template(String source, List<String> texts, List<Field> fields) {
                 int end = Field.end(source, at + 2);
                 if (end < 0) {
                     throw new InvalidValue(
-                            shown + " has a ${ without its }; $${ stands for the two characters");
+                            shown + " has a ${ without its }; write $${ for a literal ${");
                 }
                 fields.add(Field.parse(source.substring(at + 2, end)));
                 texts.add(text.toString());
@@ -99,7 +99,8 @@ public record Template(String source, List<String> texts, List<Field> fields) {
         if (StrictJson.parse(sample.toString()) == null) {
             throw new InvalidValue(
                     Types.quote(source)
-                            + " begins like JSON and is none, such as {\"topic\": \"${topic}\", \"value\": ${payload.value}}");
+                            + " begins like JSON but is not valid JSON; example: {\"topic\": \"${topic}\", \"value\":"
+                            + " ${payload.value}}");
         }
     }
 

@@ -63,7 +63,8 @@ public record UrlTemplate(String scheme, String authority, Template path, Templa
             Matcher parts = FORM.matcher(text);
             if (!parts.matches()) {
                 throw new InvalidValue(
-                        "the URL needs one fixed host, and no user before it; fields belong in the path or query, the user in the sink's user");
+                        "the URL needs one fixed host and no user info; put fields in the path or query, and set the"
+                                + " sink's user");
             }
             UrlTemplate url =
                     new UrlTemplate(

@@ -53,7 +53,7 @@ public final class EnvironmentSource {
             if (path.isPresent()) {
                 settings.add(new Setting(path.get(), entry.getValue().strip(), origin));
             } else if (!isServiceLink(variable, entry.getValue())) {
-                problems.add(origin, () -> "names no key: " + suggestion(variable));
+                problems.add(origin, () -> "matches no key: " + suggestion(variable));
             }
         }
         return settings;

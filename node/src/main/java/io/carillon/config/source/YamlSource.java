@@ -97,7 +97,8 @@ public final class YamlSource {
 
     private boolean beginDocument(Event event) {
         if (begun) {
-            return refuse(event, "a second document begins; one file holds one");
+            return refuse(
+                    event, "a second document begins here; only one YAML document is allowed");
         }
         begun = true;
         return true;

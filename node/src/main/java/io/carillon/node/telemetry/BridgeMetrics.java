@@ -13,19 +13,20 @@ public final class BridgeMetrics {
     private BridgeMetrics() {}
 
     public static Table table(Map<String, BridgeState> bridges) {
-        String messages = "Messages that the receiving broker has, or was sent at QoS 0";
-        String refused = "Messages dropped: too large, or refused by the receiving broker";
-        String loops = "Messages that came round in a circle of brokers, and were not passed again";
+        String messages =
+                "Messages forwarded: acknowledged by the receiving broker, or sent at QoS 0";
+        String refused = "Messages dropped as too large or rejected by the receiving broker";
+        String loops = "Messages dropped by bridge loop detection";
         return new MeterTable<>("bridge", () -> bridges)
                 .with(
                         GAUGE,
                         "bridge.connected",
-                        "Whether this node connects the two brokers",
+                        "1 while the bridge is connected on this node",
                         bridge -> bridge.isConnected() ? 1 : 0)
                 .with(
                         COUNTER,
                         "bridge.failures",
-                        "Connections that were lost, or could not be made",
+                        "Lost connections and failed connection attempts",
                         bridge -> bridge.failures().sum())
                 .with(
                         COUNTER,

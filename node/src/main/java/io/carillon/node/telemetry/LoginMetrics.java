@@ -22,7 +22,7 @@ public final class LoginMetrics {
     public static Table table(LoginCounts logins) {
         return new DurationTable(
                 "password.check.seconds",
-                "How long a password takes to be hashed and compared, once it is its turn",
+                "Time to hash and verify a password, excluding queueing",
                 () -> List.of(logins.checks()));
     }
 }

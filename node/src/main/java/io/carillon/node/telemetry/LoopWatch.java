@@ -105,10 +105,10 @@ public final class LoopWatch implements AutoCloseable {
         List<String> standing =
                 IntStream.range(0, eventLoops.size())
                         .filter(i -> eventLoops.get(i).standsAt(nowNanos))
-                        .mapToObj(i -> "event loop io-" + i + " has stood still for a minute")
+                        .mapToObj(i -> "event loop io-" + i + " has been blocked for a minute")
                         .toList();
         return standing.isEmpty() && nowNanos - lastNanos > STANDSTILL_NANOS
-                ? List.of("the timer of the event loops has stood still for a minute")
+                ? List.of("the event loop watchdog has been blocked for a minute")
                 : standing;
     }
 

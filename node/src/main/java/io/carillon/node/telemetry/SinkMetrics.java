@@ -15,11 +15,11 @@ public final class SinkMetrics {
 
     public static Table table(Map<String, SinkStatus> sinks) {
         return new MeterTable<>("sink", () -> sinks)
-                .with(COUNTER, "sink.passed", "Messages that the target has", SinkStatus::passed)
+                .with(COUNTER, "sink.passed", "Messages written to the target", SinkStatus::passed)
                 .with(
                         COUNTER,
                         "sink.retries",
-                        "Failed tries to reach the target, or to write to it",
+                        "Failed attempts to connect or write to the target",
                         SinkStatus::retries)
                 .with(
                         COUNTER,
@@ -55,27 +55,27 @@ public final class SinkMetrics {
                 .with(
                         COUNTER,
                         "sink.refused",
-                        "Messages whose publishers were refused at a full queue",
+                        "Publishes rejected because the sink's queue was full",
                         SinkStatus::refused)
                 .with(
                         GAUGE,
                         "sink.failing.queues",
-                        "Queues whose target does not take messages now",
+                        "Queues whose target is not accepting messages",
                         SinkStatus::failingQueues)
                 .with(
                         GAUGE,
                         "sink.waiting.messages",
-                        "Messages that wait for the target",
+                        "Sink backlog: messages not yet written to the target",
                         sink -> sink.queues().stream().mapToLong(SinkQueueInfo::messages).sum())
                 .with(
                         GAUGE,
                         "sink.waiting.bytes",
-                        "Their bytes",
+                        "Sink backlog in bytes",
                         sink -> sink.queues().stream().mapToLong(SinkQueueInfo::bytes).sum())
                 .with(
                         GAUGE,
                         "sink.oldest.age.seconds",
-                        "How long the oldest of them has waited",
+                        "Sink lag: age of the oldest message not yet written to the target",
                         sink -> sink.oldestAgeMillis() / 1_000);
     }
 }

@@ -94,12 +94,11 @@ final class HttpEndpointTest {
 
     @Test
     void isNotLiveWhereOnlyARestartHelps() throws Exception {
-        standing = List.of("event loop io-1 has stood still for a minute");
+        standing = List.of("event loop io-1 has been blocked for a minute");
         HttpResponse<String> response = send("GET", "/health/live");
         assertEquals(503, response.statusCode());
         assertEquals(
-                "{\"status\":\"not live\",\"reasons\":[\"event loop io-1 has stood still for a"
-                        + " minute\"]}\n",
+                "{\"status\":\"not live\",\"reasons\":[\"event loop io-1 has been blocked for a minute\"]}\n",
                 response.body());
     }
 

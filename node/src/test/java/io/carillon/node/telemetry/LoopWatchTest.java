@@ -26,7 +26,7 @@ final class LoopWatchTest {
             long now = System.nanoTime();
             assertEquals(List.of(), watch.standing(now));
             assertEquals(
-                    List.of("event loop io-1 has stood still for a minute"),
+                    List.of("event loop io-1 has been blocked for a minute"),
                     watch.standing(now + TimeUnit.MINUTES.toNanos(1)));
             assertEquals(1, left.size());
         }
