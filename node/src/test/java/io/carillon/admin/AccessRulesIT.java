@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 @WithOwnNodes
 final class AccessRulesIT {
     private static final long DEADLINE_SECONDS = 20;
-    private static final Path README = Path.of("README.md");
+    private static final Path README = Path.of("docs/configuration.md");
     private static final String PASSWORD = "secret";
 
     @TempDir Path folder;

@@ -238,7 +238,7 @@ final class MosquittoBridgeIT {
                         "certfile " + folder.resolve("server.pem"),
                         "keyfile " + folder.resolve("server.key"),
                         "password_file " + users)) {
-            String readme = Files.readString(Path.of("README.md"));
+            String readme = Files.readString(Path.of("docs/configuration.md"));
             String section = readme.substring(readme.indexOf("\n## Bridges to other brokers\n"));
             String yaml =
                     section.split("```(yaml)?\n")[1]

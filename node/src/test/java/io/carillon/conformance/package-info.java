@@ -1,5 +1,5 @@
 /**
- * Keeps {@code node/CONFORMANCE.md} true: which code and which test answer each normative statement
+ * Keeps {@code node/docs/conformance.md} true: which code and which test answer each normative statement
  * of the MQTT standards.
  */
 @NullMarked

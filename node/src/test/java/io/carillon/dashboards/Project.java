@@ -17,7 +17,7 @@ final class Project {
     /** What they hand to Prometheus. */
     static final Path RULES = NODE.resolveSibling("helm/carillon/rules");
 
-    static final Path METRICS = NODE.resolve("METRICS.md");
+    static final Path METRICS = NODE.resolve("docs/metrics.md");
     static final Path SOURCES = NODE.resolve("src/test/resources/dashboards");
     static final Path SCHEMA_CHECK = NODE.resolve("src/test/browser/dashboards/schema.mjs");
     static final Path RULE_TESTS = NODE.resolve("src/test/resources/rules");

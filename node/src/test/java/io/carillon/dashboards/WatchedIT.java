@@ -166,7 +166,7 @@ final class WatchedIT {
                     !name.startsWith("carillon_")
                             || page.contains("| `" + name + "` |")
                             || page.contains("| `" + family + "` | histogram |"),
-                    name + " is not in METRICS.md");
+                    name + " is not in docs/metrics.md");
         }
     }
 

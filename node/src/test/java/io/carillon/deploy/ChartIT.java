@@ -82,7 +82,7 @@ final class ChartIT {
 
     @Test
     void readmeNamesEveryValue() throws IOException {
-        String readme = Files.readString(Chart.FOLDER.resolve("README.md"));
+        String readme = Files.readString(Path.of("docs/kubernetes.md"));
 
         assertEquals(
                 List.of(),

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A running node with a configuration of the documentation, and clients for it. */
 record Node(Broker broker, Authority authority) implements AutoCloseable {
-    private static final Path README = Path.of("README.md");
+    private static final Path README = Path.of("docs/configuration.md");
 
     /**
      * Starts a node as a section of the documentation says.

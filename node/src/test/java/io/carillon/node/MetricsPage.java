@@ -31,7 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Renders {@code METRICS.md}: every name at {@code /metrics}, with what it means. */
+/** Renders {@code docs/metrics.md}: every name at {@code /metrics}, with what it means. */
 final class MetricsPage {
     /** A name that is up to the user. */
     static final String ANY = "*";

@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Fails when {@code METRICS.md} is stale. And holds names to Prometheus' conventions. */
+/** Fails when {@code docs/metrics.md} is stale. And holds names to Prometheus' conventions. */
 final class MetricsPageTest {
     @Test
     void isUpToDate() throws IOException {
-        GeneratedFile.of(getClass(), "node/METRICS.md").assertText(MetricsPage.render());
+        GeneratedFile.of(getClass(), "node/docs/metrics.md").assertText(MetricsPage.render());
     }
 
     @Test

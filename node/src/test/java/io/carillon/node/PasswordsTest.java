@@ -54,7 +54,7 @@ final class PasswordsTest {
         file = folder.resolve("mqtt-users");
         Files.writeString(file, OF_MOSQUITTO_PASSWD);
         PasswordFile.open(file).set("meter", PasswordFile.hash("secret".getBytes(UTF_8), true));
-        String readme = Files.readString(Path.of("README.md"));
+        String readme = Files.readString(Path.of("docs/configuration.md"));
         String section = readme.substring(readme.indexOf("\n### Passwords\n"));
         String yaml = section.substring(section.indexOf("```yaml\n") + 8);
         yaml = yaml.substring(0, yaml.indexOf("```")).replace(README_FILE, file.toString());

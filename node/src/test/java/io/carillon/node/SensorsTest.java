@@ -550,7 +550,7 @@ final class SensorsTest extends AmongSensors {
 
     @Test
     void theExampleOfTheReadmeServes() throws Exception {
-        String readme = Files.readString(Path.of("README.md"));
+        String readme = Files.readString(Path.of("docs/configuration.md"));
         String section = readme.substring(readme.indexOf("\n## Sensors (MQTT-SN)\n"));
         Path yaml = Files.writeString(data.resolve("c.yaml"), section.split("```(yaml)?\n")[1]);
         Broker broker = start(Optional.of(yaml));

@@ -65,7 +65,7 @@ final class SinkNode implements AutoCloseable {
     /** The example of the manual that has this line. */
     static String example(String line) throws IOException {
         return Pattern.compile("(?s)```yaml\n(.*?)```")
-                .matcher(Files.readString(Path.of("SINKS.md")))
+                .matcher(Files.readString(Path.of("docs/sinks.md")))
                 .results()
                 .map(block -> block.group(1))
                 .filter(yaml -> yaml.contains(line))

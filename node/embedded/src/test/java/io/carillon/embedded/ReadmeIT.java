@@ -16,7 +16,7 @@ final class ReadmeIT {
         String example = source.substring(source.indexOf("@ExtendWith"));
 
         assertTrue(
-                Files.readString(Path.of("README.md")).contains(example),
-                "README.md lacks:\n" + example);
+                Files.readString(Path.of("../docs/embedded.md")).contains(example),
+                "../docs/embedded.md lacks:\n" + example);
     }
 }
