@@ -60,7 +60,8 @@ final class Citations {
         if (!matcher.find()) {
             return List.of();
         }
-        String link = node.resolve("docs").relativize(file).toString().replace(File.separatorChar, '/');
+        String link =
+                node.resolve("docs").relativize(file).toString().replace(File.separatorChar, '/');
         String name = link.substring(link.lastIndexOf('/') + 1, link.lastIndexOf('.'));
         JavaMembers members = new JavaMembers(source, name);
         List<Citation> found = new ArrayList<>();

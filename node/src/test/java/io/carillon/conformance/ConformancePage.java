@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders {@code docs/conformance.md}: every statement that binds the server, its code and its test. */
+/**
+ * Renders {@code docs/conformance.md}: every statement that binds the server, its code and its
+ * test.
+ */
 final class ConformancePage {
     private static final String INTRODUCTION =
             """
