@@ -24,6 +24,7 @@ import io.carillon.admin.trace.Watchers;
 import io.carillon.admin.user.UserAnswers;
 import io.carillon.api.between.MeasureTraffic;
 import io.carillon.api.between.ReadTrace;
+import io.carillon.api.between.VerifyLogin;
 import io.carillon.api.http.HttpListener;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.api.server.AdminServer;
@@ -112,9 +113,10 @@ record AdminApi(
                         core.trie(),
                         core.deployment().routes(),
                         core.deliveryLoops().deliveryLoops().size());
-        NodeControl control =
-                new NodeControl(name(), handlers(history), core.deployment().others(), feeds);
+        Handlers handlers = handlers(history);
+        NodeControl control = new NodeControl(name(), handlers, core.deployment().others(), feeds);
         AdminServer server = serveGrpc(control);
+        handlers.on(VerifyLogin.class, server.loginSessions()::verify);
         parts.add("admin API", new Running(server));
         config.admin().tls().ifPresent(tls -> watch(tls, server));
         Optional<AdminHttpConfig> http = config.admin().http();

@@ -7,6 +7,7 @@ import static io.carillon.api.access.Role.READ;
 import io.carillon.api.v1.AclServiceGrpc;
 import io.carillon.api.v1.BanServiceGrpc;
 import io.carillon.api.v1.BridgeServiceGrpc;
+import io.carillon.api.v1.BrowseTopicsRequest;
 import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.ConnectorServiceGrpc;
@@ -15,12 +16,15 @@ import io.carillon.api.v1.ImportServiceGrpc;
 import io.carillon.api.v1.ListDeadLettersRequest;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListRetainedRequest;
+import io.carillon.api.v1.LoginServiceGrpc;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc;
 import io.carillon.api.v1.SinkServiceGrpc;
 import io.carillon.api.v1.TokenServiceGrpc;
+import io.carillon.api.v1.TopicServiceGrpc;
 import io.carillon.api.v1.TraceRequest;
 import io.carillon.api.v1.UserServiceGrpc;
+import io.carillon.api.v1.WatchTopicsRequest;
 import io.grpc.MethodDescriptor;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +49,9 @@ public final class Permissions {
                 MessageServiceGrpc.getListRetainedMethod(),
                 MessageServiceGrpc.getListLargestRetainedMethod(),
                 MessageServiceGrpc.getSumRetainedMethod(),
+                TopicServiceGrpc.getBrowseTopicsMethod(),
+                LoginServiceGrpc.getLogInMethod(),
+                LoginServiceGrpc.getLogOutMethod(),
                 DiagnosisServiceGrpc.getExplainMethod(),
                 DiagnosisServiceGrpc.getTopMethod(),
                 DiagnosisServiceGrpc.getGetHistoryMethod(),
@@ -71,6 +78,7 @@ public final class Permissions {
                 ClusterServiceGrpc.getResumeNodeMethod(),
                 ClusterServiceGrpc.getMoveLeaderMethod(),
                 ClientServiceGrpc.getDisconnectClientMethod(),
+                TopicServiceGrpc.getWatchTopicsMethod(),
                 DiagnosisServiceGrpc.getTraceMethod(),
                 AclServiceGrpc.getReloadAclMethod(),
                 BanServiceGrpc.getAddBanMethod(),
@@ -131,6 +139,8 @@ public final class Permissions {
                     case ListQueueRequest queue -> queue.getPayloads();
                     case ListDeadLettersRequest letters -> letters.getPayloads();
                     case ListRetainedRequest retained -> retained.getPayloads();
+                    case BrowseTopicsRequest topics -> topics.getPayloads();
+                    case WatchTopicsRequest topics -> topics.getPayloads();
                     case TraceRequest trace -> trace.getPayloadBytes() > 0;
                     default -> false;
                 };

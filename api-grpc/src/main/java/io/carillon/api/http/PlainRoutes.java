@@ -29,6 +29,7 @@ final class PlainRoutes {
                             "retained/{topic}",
                             "MessageService/Publish",
                             Form.DELETE_RETAINED),
+                    query(GET, "topics", "TopicService/BrowseTopics"),
                     query(GET, "clients", "ClientService/ListClients"),
                     query(GET, "clients/{clientId}", "ClientService/GetClient"),
                     query(DELETE, "clients/{clientId}", "ClientService/DisconnectClient"),

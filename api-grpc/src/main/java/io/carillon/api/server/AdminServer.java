@@ -16,6 +16,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -95,7 +96,8 @@ public final class AdminServer implements AutoCloseable {
                         certificates.clientCa(),
                         settings.users(),
                         settings.proxies());
-        Services services = new Services(control, nodeServices, login, counts);
+        LoginSessions sessions = new LoginSessions(new NodeFanOut(control), InstantSource.system());
+        Services services = new Services(control, nodeServices, login, sessions, counts);
         ExecutorService calls =
                 Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("admin-", 0).factory());
         EventLoopGroup loop = HttpServers.newLoop("admin-io");
@@ -141,6 +143,10 @@ public final class AdminServer implements AutoCloseable {
     /** Reloads the files of admin.tls. If one is invalid, the previous ones stay in use. */
     public LoadedCertificates reloadCertificates() throws IOException {
         return certificates.reload();
+    }
+
+    public LoginSessions loginSessions() {
+        return services.sessions();
     }
 
     /** Reloads admin.tokens even if the file looks unchanged. */

@@ -22,6 +22,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import java.net.SocketAddress;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -32,15 +33,24 @@ final class AuthInterceptor implements ServerInterceptor {
     /** Who calls, for the method that is called. */
     static final Context.Key<Caller> CALLER = Context.key("caller");
 
+    /** The header of the current call; empty if it has none. */
+    static final Context.Key<String> AUTHORIZATION = Context.key("authorization");
+
     private final Login login;
+    private final LoginSessions sessions;
     private final AdminCounts counts;
     private final Consumer<SocketAddress> known;
 
     /**
      * @param known told the address of each caller that has shown who it is
      */
-    AuthInterceptor(Login login, AdminCounts counts, Consumer<SocketAddress> known) {
+    AuthInterceptor(
+            Login login,
+            LoginSessions sessions,
+            AdminCounts counts,
+            Consumer<SocketAddress> known) {
         this.login = login;
+        this.sessions = sessions;
         this.counts = counts;
         this.known = known;
     }
@@ -52,8 +62,12 @@ final class AuthInterceptor implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         try {
-            Caller caller = login.find(headers, call.getAttributes());
             SocketAddress from = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+            String authorization = Objects.requireNonNullElse(headers.get(Login.AUTHORIZATION), "");
+            Caller caller =
+                    LoginSessions.isSession(authorization)
+                            ? sessions.find(authorization, login.proxies().describe(from, headers))
+                            : login.find(headers, call.getAttributes());
             if (from != null) {
                 known.accept(from);
             }
@@ -62,7 +76,8 @@ final class AuthInterceptor implements ServerInterceptor {
                 transport.accept(caller);
             }
             AuditedCall<Q, A> audited = new AuditedCall<>(call, caller);
-            return new Requests<>(next.startCall(audited, headers), audited, caller, counts);
+            return new Requests<>(
+                    next.startCall(audited, headers), authorization, audited, caller, counts);
         } catch (Refused e) {
             if (!isLoginProbe(call, headers)) {
                 counts.unknown().increment();
@@ -115,13 +130,20 @@ final class AuthInterceptor implements ServerInterceptor {
     /** Looks at each request before its method does: what it asks for decides on the role. */
     private static final class Requests<Q, A> extends SimpleForwardingServerCallListener<Q> {
         private final AuditedCall<Q, A> call;
+        private final String authorization;
         private final Caller caller;
         private final AdminCounts counts;
         private Role needed = Role.READ;
         private boolean refused;
 
-        Requests(Listener<Q> method, AuditedCall<Q, A> call, Caller caller, AdminCounts counts) {
+        Requests(
+                Listener<Q> method,
+                String authorization,
+                AuditedCall<Q, A> call,
+                Caller caller,
+                AdminCounts counts) {
             super(method);
+            this.authorization = authorization;
             this.call = call;
             this.caller = caller;
             this.counts = counts;
@@ -151,6 +173,7 @@ final class AuthInterceptor implements ServerInterceptor {
                 permission.require();
                 Context.current()
                         .withValues(CALLER, caller, CallPermission.CURRENT, permission)
+                        .withValue(AUTHORIZATION, authorization)
                         .run(step);
             } catch (Refused e) {
                 refused = true;

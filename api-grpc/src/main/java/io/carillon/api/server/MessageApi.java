@@ -100,10 +100,10 @@ final class MessageApi extends MessageServiceImplBase {
     @Override
     public void listRetained(
             ListRetainedRequest request, StreamObserver<ListRetainedResponse> caller) {
-        Reply.one(caller, () -> list(request));
+        Reply.one(caller, () -> list(nodes, request));
     }
 
-    private ListRetainedResponse list(ListRetainedRequest request) throws Refused {
+    static ListRetainedResponse list(NodeFanOut nodes, ListRetainedRequest request) throws Refused {
         int size = MergedPage.size(request.getPageSize());
         NodeFanOut.Said said =
                 nodes.ask(

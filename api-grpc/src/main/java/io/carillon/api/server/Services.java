@@ -16,6 +16,7 @@ record Services(
         BrokerControl control,
         List<BindableService> nodeServices,
         Login login,
+        LoginSessions sessions,
         AdminCounts counts) {
 
     /**
@@ -26,7 +27,8 @@ record Services(
     List<ServerServiceDefinition> behind(Channel socket, ChannelHandler entrance) {
         socket.pipeline().addLast(entrance);
         AuthInterceptor check =
-                new AuthInterceptor(login, counts, socket.pipeline()::fireUserEventTriggered);
+                new AuthInterceptor(
+                        login, sessions, counts, socket.pipeline()::fireUserEventTriggered);
         NodeFanOut nodes = new NodeFanOut(control);
         Stream<BindableService> builtIn =
                 Stream.of(
@@ -34,6 +36,8 @@ record Services(
                         new MaintenanceApi(nodes),
                         new ClientApi(nodes),
                         new MessageApi(nodes, control),
+                        new TopicApi(nodes, control),
+                        new LoginApi(sessions),
                         new DiagnosisApi(nodes),
                         new UserApi(nodes),
                         new AclApi(nodes),

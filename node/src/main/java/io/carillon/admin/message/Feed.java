@@ -9,8 +9,10 @@ import io.carillon.net.loop.LoopSubscriber;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.Target;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operator's subscription: a transient subscriber without a client. What comes faster than it is
@@ -62,7 +64,16 @@ final class Feed implements LoopSubscriber, MessageFeed {
 
     @Override
     public SubscribeEvent next() throws InterruptedException {
-        Publication next = waiting.take();
+        return event(waiting.take());
+    }
+
+    @Override
+    public @Nullable SubscribeEvent poll(long timeoutNanos) throws InterruptedException {
+        Publication next = waiting.poll(timeoutNanos, TimeUnit.NANOSECONDS);
+        return next == null ? null : event(next);
+    }
+
+    private SubscribeEvent event(Publication next) {
         waitingBytes.addAndGet(-next.message().bytes());
         Message.Builder message =
                 AdminViews.message(next.message(), next.qos(), next.retain(), true);

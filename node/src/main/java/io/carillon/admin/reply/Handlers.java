@@ -8,14 +8,14 @@ import io.carillon.api.between.Carried;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.between.NodeQuestion.QuestionCase;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dispatches the requests of node.proto by message type. All handlers are registered before the
- * first request; they run on virtual threads and may block.
+ * Dispatches the requests of node.proto by message type. Handlers run on virtual threads and may
+ * block.
  */
 public final class Handlers {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.admin");
@@ -30,8 +30,8 @@ public final class Handlers {
         void execute(R request) throws Refused;
     }
 
-    private final Map<Class<?>, Handler<Object>> byType = new HashMap<>();
-    private final Map<QuestionCase, Handler<NodeQuestion>> byField = new HashMap<>();
+    private final Map<Class<?>, Handler<Object>> byType = new ConcurrentHashMap<>();
+    private final Map<QuestionCase, Handler<NodeQuestion>> byField = new ConcurrentHashMap<>();
 
     public <R extends Message> void on(Class<R> type, Handler<R> handler) {
         byType.put(type, request -> handler.handle(type.cast(request)));

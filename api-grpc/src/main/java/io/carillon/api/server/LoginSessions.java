@@ -1,0 +1,149 @@
+package io.carillon.api.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.access.Caller;
+import io.carillon.api.access.Role;
+import io.carillon.api.between.VerifiedLogin;
+import io.carillon.api.between.VerifyLogin;
+import io.carillon.api.v1.LogInResponse;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bearer tokens that stand for a password login. A session lives in the memory of the node that
+ * issued it and holds no password; other nodes verify it there. Thread-safe; may block.
+ */
+public final class LoginSessions {
+    static final Duration LIFETIME = Duration.ofHours(12);
+    static final int PER_USER_MAX = 32;
+    private static final int SESSIONS_MAX = 4_096;
+    private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The token has the issuer's name and 256 random bits, both in hexadecimal. */
+    private static final Pattern BEARER =
+            Pattern.compile("(?i:bearer) +(login\\.((?:[0-9a-f]{2}){1,255})\\.[0-9a-f]{64})");
+
+    private record Session(Caller caller, Instant expires) {}
+
+    private final NodeFanOut nodes;
+    private final InstantSource clock;
+    private final LinkedHashMap<ByteString, Session> sessions = new LinkedHashMap<>();
+
+    LoginSessions(NodeFanOut nodes, InstantSource clock) {
+        this.nodes = nodes;
+        this.clock = clock;
+    }
+
+    /** Past a bound, the oldest session ends. */
+    synchronized LogInResponse open(Caller caller) {
+        List<Session> own =
+                sessions.values().stream()
+                        .filter(s -> s.caller.name().equals(caller.name()))
+                        .toList();
+        if (own.size() >= PER_USER_MAX) {
+            sessions.values().remove(own.getFirst());
+        } else if (sessions.size() >= SESSIONS_MAX) {
+            sessions.pollFirstEntry();
+        }
+        byte[] secret = new byte[32];
+        new SecureRandom().nextBytes(secret);
+        String issuer = HexFormat.of().formatHex(nodes.self().getBytes(UTF_8));
+        String token = "login." + issuer + "." + HexFormat.of().formatHex(secret);
+        Instant expires = clock.instant().plus(LIFETIME);
+        sessions.put(digest(token), new Session(caller, expires));
+        return LogInResponse.newBuilder()
+                .setToken(token)
+                .setExpires(Timestamp.newBuilder().setSeconds(expires.getEpochSecond()))
+                .build();
+    }
+
+    static boolean isSession(String authorization) {
+        return BEARER.matcher(authorization).matches();
+    }
+
+    Caller find(String authorization, String address) throws Refused {
+        VerifiedLogin login = askIssuer(authorization, false);
+        Role role = Role.valueOf(login.getRole());
+        AtomicLong checkedAt = new AtomicLong(System.nanoTime());
+        // A stream checks its credentials for every message: too often for a round trip.
+        Caller.Credentials credentials =
+                () -> {
+                    if (System.nanoTime() - checkedAt.get() > RECHECK_NANOS) {
+                        if (!askIssuer(authorization, false).equals(login)) {
+                            throw expired();
+                        }
+                        checkedAt.set(System.nanoTime());
+                    }
+                    return role;
+                };
+        return new Caller(login.getUser(), role, address, credentials);
+    }
+
+    void end(String authorization) throws Refused {
+        askIssuer(authorization, true);
+    }
+
+    private VerifiedLogin askIssuer(String authorization, boolean end) throws Refused {
+        Matcher token = BEARER.matcher(authorization);
+        if (!token.matches()) {
+            throw expired();
+        }
+        String issuer = new String(HexFormat.of().parseHex(token.group(2)), UTF_8);
+        VerifyLogin request =
+                VerifyLogin.newBuilder().setTokenSha256(digest(token.group(1))).setEnd(end).build();
+        try {
+            return issuer.equals(nodes.self())
+                    ? verify(request)
+                    : nodes.ask(issuer, request).getVerifiedLogin();
+        } catch (Refused _) {
+            throw expired(); // the cause would name nodes to an unauthenticated caller
+        }
+    }
+
+    /** Verifies a session that this node issued. */
+    public VerifiedLogin verify(VerifyLogin request) throws Refused {
+        Session session = lookUp(request.getTokenSha256(), request.getEnd());
+        if (session == null || !clock.instant().isBefore(session.expires)) {
+            throw expired();
+        }
+        Role role = session.caller.credentials().currentRole();
+        return VerifiedLogin.newBuilder()
+                .setUser(session.caller.name())
+                .setRole(role.name())
+                .build();
+    }
+
+    private synchronized @Nullable Session lookUp(ByteString digest, boolean remove) {
+        return remove ? sessions.remove(digest) : sessions.get(digest);
+    }
+
+    private static ByteString digest(String token) {
+        try {
+            return ByteString.copyFrom(
+                    MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Refused expired() {
+        return new Refused(Code.UNAUTHENTICATED, "the login session has expired; log in again");
+    }
+}
