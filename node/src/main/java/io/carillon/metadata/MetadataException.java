@@ -27,6 +27,10 @@ public final class MetadataException extends RuntimeException {
         this.reason = reason;
     }
 
+    public static MetadataException unavailable(String message) {
+        return new MetadataException(Reason.UNAVAILABLE, message);
+    }
+
     public Reason reason() {
         return reason;
     }

@@ -16,6 +16,7 @@ import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.TimeOfDay;
+import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.metrics.Readiness;
 import io.carillon.net.listen.IoLoops;
 import io.carillon.net.listen.channel.ListenException;
@@ -67,6 +68,7 @@ record Core(
         ShardLoops shardLoops,
         IoLoops ioLoops,
         EventLoopDeliveries deliveryLoops,
+        ReplicatedMetadata metadata,
         Bans bans,
         ClientAccess access,
         TopicTrie trie,
@@ -100,6 +102,7 @@ record Core(
         GuardedClock time = GuardedClock.system();
         LastKnownTime lastKnown =
                 onDisk ? parts.add("time", LastKnownTime.read(config.dataDir(), time)) : null;
+        ReplicatedMetadata metadata = MetadataSetup.open(config, store, parts);
         Bans bans = Bans.open(store, NodeRecord.SPACE, time);
         int cores = Runtime.getRuntime().availableProcessors();
         ShardLoops shardLoops =
@@ -110,7 +113,7 @@ record Core(
         Deployment deployment =
                 parts.add(
                         "deployment",
-                        deployment(config, store, eventLoops, time, readiness, refusals));
+                        deployment(config, store, metadata, eventLoops, time, readiness, refusals));
         if (onDisk) {
             LOG.info("{}", Durability.promise(config.get(StorageKeys.FSYNC)));
         }
@@ -185,6 +188,7 @@ record Core(
                 shardLoops,
                 ioLoops,
                 deliveryLoops,
+                metadata,
                 bans,
                 access,
                 trie,
@@ -221,6 +225,7 @@ record Core(
     private static Deployment deployment(
             CarillonConfig config,
             Store store,
+            ReplicatedMetadata metadata,
             int eventLoops,
             GuardedClock time,
             Readiness readiness,
@@ -232,12 +237,13 @@ record Core(
                 Standalone.requireOwnData(store, config.dataDir());
                 Backups.adopt(config.dataDir());
             }
-            return new Standalone(config.get(NodeKeys.NAME), store, settings);
+            return new Standalone(config.get(NodeKeys.NAME), store, metadata, settings);
         }
         tell(readiness, "this node has not joined its cluster yet");
         return ClusterNode.open(
                 config,
                 store,
+                metadata,
                 settings.sync(),
                 eventLoops,
                 time,

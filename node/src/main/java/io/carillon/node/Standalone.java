@@ -13,6 +13,9 @@ import io.carillon.delivery.LocalShardDelivery;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.store.MetadataPeers;
+import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
 import io.carillon.net.connection.RouteBarrier;
@@ -20,6 +23,7 @@ import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
 import io.carillon.record.ShardRecord;
+import io.carillon.shard.ShardMetadata;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.RetainedSource;
@@ -33,18 +37,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node without others: it leads all shards, and its disk is all there is. */
 final class Standalone implements Deployment {
+    private static final long METADATA_SECONDS_MAX = 60;
+
     private final String self;
     private final Store store;
+    private final ReplicatedMetadata metadata;
     private final LocalLog<ShardRecord> log;
     private final TopicTrie trie = new TopicTrie();
 
-    Standalone(String self, Store store, LocalLogSettings settings) {
+    Standalone(String self, Store store, ReplicatedMetadata metadata, LocalLogSettings settings) {
+        this.metadata = metadata;
         this.self = self;
         this.store = store;
         this.log = LocalLog.start(store, settings);
@@ -161,7 +172,7 @@ final class Standalone implements Deployment {
     }
 
     @Override
-    public void open(Shards shards) {
+    public void open(Shards shards) throws StartException {
         try {
             shards.open().join();
         } catch (CompletionException e) {
@@ -169,6 +180,16 @@ final class Standalone implements Deployment {
                 throw cause;
             }
             throw e;
+        }
+        metadata.start(new ShardMetadata(shards), MetadataPeers.NONE, FeatureLevel.INITIAL);
+        try {
+            metadata.caughtUp().get(METADATA_SECONDS_MAX, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StartException("interrupted while loading the metadata store");
+        } catch (ExecutionException | TimeoutException e) {
+            throw new StartException(
+                    "can't load the metadata store; check the disk of node.dataDir");
         }
         shards.begin();
     }

@@ -106,6 +106,9 @@ public sealed interface ShardRecord {
      */
     record RetainedChange(Topic topic, @Nullable RetainedRow row, long replacedExpiry) {}
 
+    /** Rows of the metadata store. */
+    record MetadataChanged(List<KeyValue> rows) implements ShardRecord {}
+
     /** What several parts of the shard have gathered in one turn. */
     record Combined(List<ShardRecord> records) implements ShardRecord {}
 

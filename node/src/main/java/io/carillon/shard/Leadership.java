@@ -168,6 +168,10 @@ final class Leadership {
     }
 
     /** The side of state that comes from other brokers. */
+    ShardContext context() {
+        return context;
+    }
+
     LeaderImports imports() {
         return new LeaderImports(context, sessions, queueing, retaining);
     }

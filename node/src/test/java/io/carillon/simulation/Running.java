@@ -15,16 +15,22 @@ import io.carillon.cluster.ownership.founding.BootstrapRules;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.cluster.replication.raft.group.RaftHost;
 import io.carillon.loop.ManualLoop;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.store.LocalCopy;
+import io.carillon.metadata.store.MetadataHost;
+import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.cluster.ClusterServices;
 import io.carillon.node.cluster.CoreSettings;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.LateBindings;
 import io.carillon.record.ShardRecord;
+import io.carillon.shard.Shards;
 import io.carillon.storage.memory.MemoryStore;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
@@ -35,6 +41,7 @@ final class Running {
     final PeerLinks links;
     final RaftLog<ShardRecord> log;
     final ClusterCore core;
+    final ReplicatedMetadata metadata;
     final Members members;
     final MemberCard card;
     final Serving serving;
@@ -75,11 +82,28 @@ final class Running {
                         ends.handler(),
                         ends.listener(),
                         new Random(world.random.nextLong()));
+        metadata =
+                new ReplicatedMetadata(
+                        new MetadataHost(
+                                disk,
+                                loop,
+                                world.clock::millis,
+                                FailureTimeout.DEFAULT,
+                                NodeSettings.SHARDS,
+                                key -> Shards.number(key, NodeSettings.SHARDS)),
+                        new LocalCopy(disk, ClusterCore.SPACE, _ -> {}));
         core =
                 new ClusterCore(
                         settings(id, incarnation),
                         new CoreHost(
-                                disk, loop, node::timeOfDay, world.clock::millis, links, log, ends),
+                                disk,
+                                loop,
+                                node::timeOfDay,
+                                world.clock::millis,
+                                links,
+                                log,
+                                ends,
+                                metadata),
                         1);
         card =
                 new MemberCard(
@@ -89,7 +113,9 @@ final class Running {
                         new Release(0, 1, 0),
                         NodeSettings.SHARDS,
                         Simulation.NODES,
-                        "");
+                        "",
+                        Map.of(),
+                        FeatureLevel.LATEST);
         members = new Members(loop, world.clock, card);
         serving = new Serving(world, core, log, loop, shardLoops);
         ClusterServices services =
@@ -118,7 +144,8 @@ final class Running {
                 NodeSettings.SHUTDOWN_DELAY_MILLIS,
                 8L << 20,
                 64L << 20,
-                FailureTimeout.DEFAULT);
+                FailureTimeout.DEFAULT,
+                world.initialFeatureLevel);
     }
 
     /** Tasks that threw, and copies of shards that differed. */

@@ -1,6 +1,7 @@
 package io.carillon.simulation;
 
 import io.carillon.loop.ManualClock;
+import io.carillon.metadata.FeatureLevel;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ final class World {
 
     /** How long a CONNECT waits for its shard, at nodes that start from now on. */
     long connectMillis = NodeSettings.CONNECT_MILLIS;
+
+    int initialFeatureLevel = FeatureLevel.LATEST;
 
     /** Since when nothing is disturbed and all nodes serve; far in the future while that isn't. */
     private long quietSince = Long.MAX_VALUE;

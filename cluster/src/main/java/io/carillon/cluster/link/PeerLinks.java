@@ -166,6 +166,11 @@ public final class PeerLinks {
         return context.refusals().count();
     }
 
+    /** Refuses new connections with peers below this protocol version. Any thread. */
+    public void requireVersion(int version) {
+        context.handshake().requireVersion(version);
+    }
+
     /** Says that with each heartbeat from now on. On the loop. */
     public void beatWith(HeartbeatPayload pulse) {
         context.loop().assertInside();

@@ -18,10 +18,23 @@ record Admission(Map<NodeId, MemberCard> accepted, Map<MemberCard, String> refus
 
     /** Decides about all members, given in the order of joining. */
     static Admission of(List<MemberCard> members) {
+        return of(members, 1);
+    }
+
+    /** The same, in a cluster at that feature level. */
+    static Admission of(List<MemberCard> members, int featureLevel) {
         List<MemberCard> accepted = new ArrayList<>();
         Map<MemberCard, String> refused = new LinkedHashMap<>();
         for (MemberCard member : members) {
-            decide(member, accepted, refused);
+            if (member.featureLevel() < featureLevel) {
+                refused.put(
+                        member,
+                        "its release does not support the cluster's feature level "
+                                + featureLevel
+                                + "; upgrade it");
+            } else {
+                decide(member, accepted, refused);
+            }
         }
         Map<NodeId, MemberCard> byNode = new LinkedHashMap<>();
         accepted.forEach(member -> byNode.put(member.node(), member));

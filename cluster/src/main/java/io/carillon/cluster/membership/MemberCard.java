@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param size how many nodes it expects
  * @param zone what may fail together with it; empty if nothing is known
  * @param settings what it has of those that all should share, by key; empty if it does not tell
+ * @param featureLevel the highest that its release supports
  */
 public record MemberCard(
         NodeId node,
@@ -24,7 +25,9 @@ public record MemberCard(
         int shards,
         int size,
         String zone,
-        Map<String, String> settings) {
+        Map<String, String> settings,
+        int featureLevel) {
+    private static final String FEATURE_LEVEL = "carillon.featureLevel";
     private static final String NODE = "carillon.node";
     private static final String DISK = "carillon.disk";
     private static final String BOOT = "carillon.boot";
@@ -52,7 +55,7 @@ public record MemberCard(
             int shards,
             int size,
             String zone) {
-        this(node, incarnation, peer, release, shards, size, zone, Map.of());
+        this(node, incarnation, peer, release, shards, size, zone, Map.of(), 1);
     }
 
     /** As text, for the wire. */
@@ -67,6 +70,7 @@ public record MemberCard(
         attributes.put(SHARDS, Integer.toString(shards));
         attributes.put(SIZE, Integer.toString(size));
         attributes.put(ZONE, zone);
+        attributes.put(FEATURE_LEVEL, Integer.toString(featureLevel));
         settings.forEach((key, value) -> attributes.put(SETTING + key, value));
         return attributes;
     }
@@ -88,7 +92,8 @@ public record MemberCard(
                 Integer.parseInt(text(attributes, SHARDS)),
                 Integer.parseInt(text(attributes, SIZE)),
                 attributes.getOrDefault(ZONE, ""),
-                settings(attributes));
+                settings(attributes),
+                Integer.parseInt(attributes.getOrDefault(FEATURE_LEVEL, "1")));
     }
 
     private static Map<String, String> settings(Map<String, String> attributes) {

@@ -68,6 +68,7 @@ public final class Members {
     private volatile boolean majority;
     private volatile int size;
     private int configured;
+    private int featureLevel = 1;
 
     /** Begins with nobody there, not even this node, and no majority. Any thread. */
     public Members(Loop loop, InstantSource clock, MemberCard self) {
@@ -175,11 +176,18 @@ public final class Members {
         take();
     }
 
+    /** Refuses nodes whose release does not support this feature level. On the loop. */
+    public void requireFeatureLevel(int level) {
+        loop.assertInside();
+        featureLevel = level;
+        take();
+    }
+
     private void take() {
         if (expelled) {
             return;
         }
-        Admission admission = Admission.of(listed);
+        Admission admission = Admission.of(listed, featureLevel);
         String reason = admission.refused().get(self);
         if (reason != null) {
             expel(reason);
@@ -272,7 +280,8 @@ public final class Members {
                                 card.incarnation(),
                                 card.peer(),
                                 card.zone(),
-                                clock.instant());
+                                clock.instant(),
+                                card.featureLevel());
                 come.add(known);
             }
             all.add(known);

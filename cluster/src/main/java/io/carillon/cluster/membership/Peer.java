@@ -12,9 +12,15 @@ import java.time.Instant;
  * @param address where its stream for the other nodes listens
  * @param zone what may fail together with it; empty if nothing is known
  * @param since when this node saw it come, by its own clock
+ * @param featureLevel the highest that its release supports
  */
 public record Peer(
-        NodeId node, Incarnation incarnation, HostPort address, String zone, Instant since) {
+        NodeId node,
+        Incarnation incarnation,
+        HostPort address,
+        String zone,
+        Instant since,
+        int featureLevel) {
 
     /** Its voice in elections. */
     public Voter voter() {

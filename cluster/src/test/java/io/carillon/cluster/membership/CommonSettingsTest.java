@@ -58,6 +58,7 @@ class CommonSettingsTest {
                 card.shards(),
                 card.size(),
                 card.zone(),
-                settings);
+                settings,
+                1);
     }
 }

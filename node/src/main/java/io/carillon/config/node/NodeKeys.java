@@ -6,6 +6,7 @@ import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
 import io.carillon.config.schema.Values;
+import io.carillon.metadata.FeatureLevel;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -60,6 +61,13 @@ public final class NodeKeys {
                     Types.choice(IoTransport.class),
                     "auto",
                     "I/O transport for client sockets: auto (epoll if available, otherwise nio), epoll, io_uring or nio");
+
+    public static final Key<Integer> INITIAL_FEATURE_LEVEL =
+            KEYS.optional(
+                    "node.initialFeatureLevel",
+                    Types.integer(FeatureLevel.INITIAL, FeatureLevel.LATEST),
+                    "1",
+                    "Feature level of a new cluster or standalone data directory; default: the latest");
 
     private NodeKeys() {}
 

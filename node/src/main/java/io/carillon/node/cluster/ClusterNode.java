@@ -29,6 +29,7 @@ import io.carillon.delivery.Router;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.GuardedClock;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Table;
 import io.carillon.net.connection.RouteBarrier;
@@ -119,6 +120,7 @@ public final class ClusterNode implements Deployment {
     public static ClusterNode open(
             CarillonConfig config,
             Store store,
+            ReplicatedMetadata metadata,
             SyncPolicy sync,
             int eventLoops,
             GuardedClock time,
@@ -159,7 +161,8 @@ public final class ClusterNode implements Deployment {
                                     () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                                     links.links(),
                                     log,
-                                    ends),
+                                    ends,
+                                    metadata),
                             eventLoops);
             core.requests(new RequestReader(setup.requests()));
             return new ClusterNode(setup, store, log, links, core, time, readiness);

@@ -80,6 +80,7 @@ final class ClusterProtocols {
     private final ReadinessMonitor readiness;
     private final Drain drain;
     private final HealthProtocol health;
+    private final MetadataProtocol metadata;
 
     /**
      * Registers all protocols.
@@ -139,7 +140,7 @@ final class ClusterProtocols {
                         loop,
                         host.ends(),
                         others,
-                        StandaloneData.isIn(host.store()));
+                        StandaloneData.isIn(host.store(), settings.founding().shards()));
         scaling =
                 new Scaling(
                         new Scaling.Dependencies(
@@ -151,6 +152,8 @@ final class ClusterProtocols {
                         settings.founding().shards(),
                         settings.founding().replicas(),
                         host);
+        metadata =
+                new MetadataProtocol(host, members(), leaderships.leaderTable(), scaling::counted);
         readiness = gateByLease();
         drain = new Drain(settings, sender, readiness, scaling);
         health = new HealthProtocol(host, members(), readiness::isReady, settings.failureTimeout());
@@ -197,6 +200,7 @@ final class ClusterProtocols {
                 parts.routes(),
                 traffic.serving(),
                 lease,
+                host.metadata()::isReady,
                 () -> {
                     traffic.deliveryGate().open();
                     missed.resumed();
@@ -260,6 +264,11 @@ final class ClusterProtocols {
                         traffic.shards()::sessionsPerShard,
                         new PacedTransfers(host, leaderships.leaders(), traffic.shards())));
         scaling.start(bootstrapRecord.founders());
+        metadata.start(
+                traffic.shards(),
+                bootstrapRecord,
+                settings.placement().voter(),
+                settings.initialFeatureLevel());
         readiness.founded(scaling, interest);
     }
 

@@ -23,6 +23,7 @@ import io.carillon.config.cluster.DiscoveryConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.schema.BindAddress;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.node.cluster.members.LiveIncarnations;
 import io.carillon.node.cluster.scaling.RequestFiles;
 import java.net.InetSocketAddress;
@@ -106,7 +107,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                         config.get(ClusterKeys.SHARDS),
                         config.get(ClusterKeys.SIZE),
                         zone(),
-                        config.clusterWide());
+                        config.clusterWide(),
+                        FeatureLevel.LATEST);
         return new MemberSettings(
                 config.get(ClusterKeys.NAME),
                 card,
@@ -129,7 +131,8 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
                 config.get(NodeKeys.SHUTDOWN_DELAY),
                 config.memory().scaled(CONGESTED_BYTES),
                 config.memory().waitingBytesMax(WAITING_BYTES_MAX),
-                failureTimeout(config));
+                failureTimeout(config),
+                config.find(NodeKeys.INITIAL_FEATURE_LEVEL).orElse(FeatureLevel.LATEST));
     }
 
     BootstrapRules founding() {

@@ -34,7 +34,8 @@ public record CoreSettings(
         long shutdownDelayMillis,
         long congestedBytes,
         long waitingBytesMax,
-        FailureTimeout failureTimeout) {
+        FailureTimeout failureTimeout,
+        int initialFeatureLevel) {
 
     NodePlacement placement() {
         return new NodePlacement(new Voter(self, disk), zone);

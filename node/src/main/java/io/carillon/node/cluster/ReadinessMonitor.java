@@ -10,6 +10,7 @@ import io.carillon.node.cluster.scaling.Scaling;
 import io.carillon.peers.route.Routes;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class ReadinessMonitor {
     private final Routes routes;
     private final ServingGate serving;
     private final Lease lease;
+    private final BooleanSupplier metadataReady;
     private final Runnable resumed;
     private final Runnable held;
     private final Consumer<@Nullable String> readiness;
@@ -84,6 +86,7 @@ final class ReadinessMonitor {
             Routes routes,
             ServingGate serving,
             Lease lease,
+            BooleanSupplier metadataReady,
             Runnable resumed,
             Runnable held,
             long minorityGraceMillis,
@@ -94,6 +97,7 @@ final class ReadinessMonitor {
         this.routes = routes;
         this.serving = serving;
         this.lease = lease;
+        this.metadataReady = metadataReady;
         this.resumed = resumed;
         this.held = held;
         this.minorityLooksMax = minorityGraceMillis / LOOK_MILLIS;
@@ -211,7 +215,12 @@ final class ReadinessMonitor {
         if (!sharing.isCaughtUp()) {
             return "not all is known of what other nodes want";
         }
-        return lease.isHeld() ? founded.unready(false) : unmet();
+        if (!lease.isHeld()) {
+            return unmet();
+        }
+        return metadataReady.getAsBoolean()
+                ? founded.unready(false)
+                : "catching up with the cluster's metadata";
     }
 
     private String unmet() {

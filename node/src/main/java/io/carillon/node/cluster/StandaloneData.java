@@ -2,21 +2,33 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.replication.raft.store.StandaloneState;
+import io.carillon.metadata.store.MetadataLayout;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Store;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a node stored when it ran alone: the first state of all shards, or of none. */
-final class StandaloneData {
+public final class StandaloneData {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
     private StandaloneData() {}
 
     /** Whether this node ran alone, and stored something that no cluster has yet. */
-    static boolean isIn(Store store) {
-        return !StandaloneState.isReplicated(store) && !Spaces.isEmpty(store);
+    static boolean isIn(Store store, int shards) {
+        return !StandaloneState.isReplicated(store) && !isEmpty(store, shards);
+    }
+
+    /** Whether this node belongs to no cluster yet, and would bring no data into one. */
+    public static boolean isBlank(Store store, int shards) {
+        return new StoredBootstrapRecord(store, ClusterCore.SPACE).held() == null
+                && isEmpty(store, shards);
+    }
+
+    private static boolean isEmpty(Store store, int shards) {
+        return Spaces.isEmpty(store) && !MetadataLayout.hasRows(store, shards);
     }
 
     /** Makes it the shards' first state, if the cluster was founded on this node's. */
@@ -24,7 +36,7 @@ final class StandaloneData {
         if (StandaloneState.isReplicated(store)) {
             return; // it has begun
         }
-        if (Spaces.isEmpty(store)) {
+        if (isEmpty(store, bootstrapRecord.shards())) {
             Spaces.clear(store); // counters, say, of sessions that are gone
         } else if (bootstrapRecord.beginsWith(self)) {
             StandaloneState.replicate(store, self.node(), bootstrapRecord.shards());

@@ -1,5 +1,6 @@
 package io.carillon.shard.store;
 
+import io.carillon.metadata.store.MetadataLayout;
 import io.carillon.record.Chunk;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.DeduplicationRow;
@@ -63,6 +64,8 @@ public final class StateWriter {
                 RetainedMessages.apply(shard, changed, batch);
                 apply(changed.origins(), batch);
             }
+            case ShardRecord.MetadataChanged changed ->
+                    changed.rows().forEach(row -> row.applyTo(batch, MetadataLayout.SPACE));
             case Combined combined -> combined.records().forEach(each -> apply(each, batch));
         }
     }

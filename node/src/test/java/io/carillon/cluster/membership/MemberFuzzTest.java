@@ -56,7 +56,8 @@ class MemberFuzzTest {
                         16,
                         3,
                         "z",
-                        Map.of("mqtt.maxQos", "2"));
+                        Map.of("mqtt.maxQos", "2"),
+                        1);
         String lines =
                 card.attributes().entrySet().stream()
                         .map(each -> each.getKey() + "=" + each.getValue())

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.Options;
@@ -27,6 +28,9 @@ final class OpenDb {
      * The format of what is in the spaces' directory; raised when an older release can't read it.
      */
     private static final int FORMAT = 2;
+
+    /** The highest feature level whose data this release reads. */
+    private static final int FEATURE_LEVEL_MAX = 2;
 
     private static final byte[] FORMAT_KEY = "format".getBytes(UTF_8);
 
@@ -133,6 +137,18 @@ final class OpenDb {
         }
     }
 
+    /** Releases without feature levels print this text when they refuse the directory. */
+    private static String format(int featureLevel) {
+        return featureLevel == 1
+                ? Integer.toString(FORMAT)
+                : "%s (finalized at feature level %s by a newer release)"
+                        .formatted(FORMAT + featureLevel - 1, featureLevel);
+    }
+
+    void requireFeatureLevel(int level, Tuning tuning) throws RocksDBException {
+        rocks.put(tuning.write(), FORMAT_KEY, format(level).getBytes(UTF_8));
+    }
+
     private void checkFormat(DataDirectory directory, Tuning tuning) throws RocksDBException {
         byte[] found = rocks.get(tuning.read(), FORMAT_KEY);
         if (found == null && rocks.getLatestSequenceNumber() == 0) {
@@ -141,14 +157,18 @@ final class OpenDb {
             return;
         }
         String format = found == null ? "none" : new String(found, UTF_8);
-        if (!format.equals(Integer.toString(FORMAT))) {
+        if (IntStream.rangeClosed(1, FEATURE_LEVEL_MAX)
+                .mapToObj(OpenDb::format)
+                .noneMatch(format::equals)) {
             throw new StorageException(
                     "the store in "
                             + directory.db()
                             + " has format "
                             + format
-                            + " and this release reads format "
+                            + " and this release reads formats "
                             + FORMAT
+                            + " to "
+                            + (FORMAT + FEATURE_LEVEL_MAX - 1)
                             + "; it was written by another release: use that one, or restore a"
                             + " backup that fits",
                     null);

@@ -152,6 +152,19 @@ public final class RocksStore implements Store {
         }
     }
 
+    /** Makes releases that lack this feature level refuse the directory, from the next sync on. */
+    public void requireFeatureLevel(int level) {
+        long stamp = enter();
+        try {
+            checkWell();
+            db.requireFeatureLevel(level, tuning);
+        } catch (RocksDBException e) {
+            throw fail(diagnosis.during("write", e));
+        } finally {
+            inUse.unlockRead(stamp);
+        }
+    }
+
     @Override
     public void sync() {
         long stamp = enter();

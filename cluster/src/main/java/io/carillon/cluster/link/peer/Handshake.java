@@ -17,15 +17,31 @@ import org.jspecify.annotations.Nullable;
 public final class Handshake {
     private final LinkIdentity own;
     private final Versions versions;
+    private volatile int requiredVersion;
 
     public Handshake(LinkIdentity own, Versions versions) {
         this.own = own;
         this.versions = versions;
     }
 
+    /** Refuses peers below this version from now on. */
+    public void requireVersion(int version) {
+        requiredVersion = version;
+    }
+
+    private static Refusal outdated(NodeId node) {
+        return new Refusal(
+                Reason.VERSION,
+                "the cluster is finalized at a feature level that the release of node %s does not support: upgrade that node"
+                        .formatted(node));
+    }
+
     /** Whether whoever dialled is accepted; null if so. */
     public @Nullable Refusal judge(Hello hello, @Nullable KnownPeer known) {
         LinkIdentity from = hello.from();
+        if (hello.versions().max() < requiredVersion) {
+            return outdated(from.node());
+        }
         if (versions.highestCommon(hello.versions()).isEmpty()) {
             return new Refusal(
                     Reason.VERSION,
@@ -47,6 +63,9 @@ public final class Handshake {
     /** Whether whoever was dialled is accepted; null if so. */
     public @Nullable Refusal judge(Welcome welcome, NodeId expected, @Nullable KnownPeer known) {
         LinkIdentity from = welcome.from();
+        if (welcome.version() < requiredVersion) {
+            return outdated(from.node());
+        }
         if (welcome.version() < versions.min() || welcome.version() > versions.max()) {
             return new Refusal(
                     Reason.VERSION,

@@ -3,6 +3,8 @@ package io.carillon.node.cluster.messaging;
 import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.loop.Loop;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.record.ShardRecord;
 import io.carillon.storage.Store;
 import java.time.InstantSource;
@@ -25,4 +27,9 @@ public record CoreHost(
         LongSupplier monotonicMillis,
         PeerLinks links,
         RaftLog<ShardRecord> log,
-        LateBindings ends) {}
+        LateBindings ends,
+        ReplicatedMetadata metadata) {
+    public FeatureLevel features() {
+        return metadata.features();
+    }
+}

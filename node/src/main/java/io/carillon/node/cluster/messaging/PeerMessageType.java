@@ -44,8 +44,11 @@ public final class PeerMessageType {
      */
     public static final byte HEALTH = 13;
 
+    /** The metadata store: calls, and lossy probes. */
+    public static final byte METADATA = 14;
+
     /** Kinds that this release knows are below. */
-    static final int COUNT = 14;
+    static final int COUNT = 15;
 
     private PeerMessageType() {}
 }

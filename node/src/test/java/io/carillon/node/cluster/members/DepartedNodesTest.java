@@ -42,7 +42,8 @@ class DepartedNodesTest {
                 new Incarnation(DISK, boot, boot * 1_000L),
                 new HostPort("n1.example.org", 7701),
                 "",
-                Instant.EPOCH);
+                Instant.EPOCH,
+                1);
     }
 
     private boolean isThere(Peer peer) {

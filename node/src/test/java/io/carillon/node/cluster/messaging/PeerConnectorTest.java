@@ -163,6 +163,7 @@ class PeerConnectorTest {
                 new Incarnation(new DiskId(0, 2), boot, 7),
                 new HostPort("n2.example", 1),
                 "",
-                Instant.EPOCH);
+                Instant.EPOCH,
+                1);
     }
 }

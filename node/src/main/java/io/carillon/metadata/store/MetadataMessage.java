@@ -1,0 +1,57 @@
+package io.carillon.metadata.store;
+
+import io.carillon.metadata.MetadataWrite;
+import io.carillon.record.KeyValue;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The requests and responses between the metadata stores of two nodes. */
+@SuppressWarnings("ArrayRecordComponent")
+sealed interface MetadataMessage {
+    /**
+     * Reads a key range at any replica that has reached a version; the response is {@link Found}.
+     *
+     * @param to exclusive; null reads only {@code from}
+     */
+    record Read(int shard, Version atLeast, byte[] from, byte @Nullable [] to, int limit)
+            implements MetadataMessage {}
+
+    /**
+     * The rows of a {@link Read}.
+     *
+     * @param head the replica's version after the read
+     */
+    record Found(Version head, List<KeyValue> rows, boolean hasMore) implements MetadataMessage {}
+
+    /**
+     * Commits at the leader; the response is {@link Written}. Without writes it is a barrier, which
+     * returns the latest version and which a deposed leader can't complete.
+     *
+     * @param atLeast the latest version that the sender knows
+     */
+    record Write(int shard, Version atLeast, boolean atomic, List<MetadataWrite> writes)
+            implements MetadataMessage {}
+
+    /**
+     * The result of a {@link Write}.
+     *
+     * @param accepted for each write, whether its condition held
+     */
+    record Written(Version head, List<Boolean> accepted) implements MetadataMessage {}
+
+    /** Announces a commit. The receiver echoes it once it has applied that version. */
+    record Announce(int shard, Version version) implements MetadataMessage {}
+
+    /** The request was not executed: the receiver is not the leader, or is behind. */
+    record Retry() implements MetadataMessage {}
+
+    /** A {@link MetadataException} at the receiver. */
+    record Failed(boolean isFull, String message) implements MetadataMessage {}
+
+    /** Requests {@link Heads}. Not a call, so that it can overtake client traffic. */
+    record Probe(long sentMillis) implements MetadataMessage {}
+
+    /** The latest version that a node knows of each shard; empty before its first barrier. */
+    record Heads(long probeMillis, List<Optional<Version>> versions) implements MetadataMessage {}
+}

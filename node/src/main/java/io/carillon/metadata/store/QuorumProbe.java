@@ -1,0 +1,82 @@
+package io.carillon.metadata.store;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.store.MetadataMessage.Heads;
+import io.carillon.metadata.store.MetadataMessage.Probe;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Keeps this node current by asking all nodes for their latest versions. A write is acknowledged
+ * only when a majority has it, so the responses of any majority include it. On the metadata loop.
+ */
+final class QuorumProbe {
+    private static final long INTERVAL_MILLIS = 1_000;
+    private static final long STALE_INTERVAL_MILLIS = 200;
+
+    private final MetadataHost host;
+    private final MetadataPeers peers;
+    private final List<ShardFollower> followers;
+
+    /** By the time of a probe: how many nodes have reported each shard. Links never duplicate. */
+    private final NavigableMap<Long, int[]> votes = new TreeMap<>();
+
+    QuorumProbe(MetadataHost host, MetadataPeers peers, List<ShardFollower> followers) {
+        this.host = host;
+        this.peers = peers;
+        this.followers = followers;
+    }
+
+    /** Probes now and periodically. */
+    void run() {
+        long now = host.now();
+        votes.headMap(now - host.staleMillis()).clear();
+        votes.put(now, new int[followers.size()]);
+        count(heads(now));
+        byte[] probe = MetadataCodec.encode(new Probe(now));
+        peers.members()
+                .forEach(
+                        (node, level) -> {
+                            if (level >= FeatureLevel.V2) {
+                                peers.send(node, probe);
+                            } else { // an older release is a member only before the first write
+                                count(
+                                        new Heads(
+                                                now,
+                                                Collections.nCopies(
+                                                        followers.size(),
+                                                        Optional.of(Version.NONE))));
+                            }
+                        });
+        boolean current = followers.stream().anyMatch(ShardFollower::isCurrent);
+        host.loop().schedule(current ? INTERVAL_MILLIS : STALE_INTERVAL_MILLIS, this::run);
+    }
+
+    void receive(NodeId from, MetadataMessage message) {
+        if (message instanceof Probe probe) {
+            peers.send(from, MetadataCodec.encode(heads(probe.sentMillis())));
+        } else if (message instanceof Heads heads) {
+            count(heads);
+        }
+    }
+
+    private Heads heads(long probeMillis) {
+        return new Heads(probeMillis, followers.stream().map(ShardFollower::reported).toList());
+    }
+
+    private void count(Heads heads) {
+        int[] round = votes.get(heads.probeMillis());
+        int quorum = peers.quorum();
+        for (int shard = 0; shard < followers.size(); shard++) {
+            Optional<Version> version = heads.versions().get(shard);
+            version.ifPresent(followers.get(shard)::observe);
+            if (version.isPresent() && round != null && ++round[shard] == quorum) {
+                followers.get(shard).confirm(heads.probeMillis() + host.staleMillis());
+            }
+        }
+    }
+}

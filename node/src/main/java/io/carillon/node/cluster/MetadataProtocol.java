@@ -1,0 +1,157 @@
+package io.carillon.node.cluster;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.Voter;
+import io.carillon.cluster.link.PeerLink;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.membership.Peer;
+import io.carillon.cluster.ownership.NodePlacement;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.store.MetadataPeers;
+import io.carillon.metadata.store.ReplicatedMetadata;
+import io.carillon.node.cluster.leaders.LeaderTable;
+import io.carillon.node.cluster.messaging.CoreHost;
+import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.node.cluster.messaging.PeerMessageType;
+import io.carillon.shard.ShardMetadata;
+import io.carillon.shard.Shards;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the metadata store to the links, and shuts out releases below the feature level. */
+final class MetadataProtocol implements MetadataPeers {
+    private final CoreHost host;
+    private final ReplicatedMetadata metadata;
+    private final Members members;
+    private final Supplier<Set<NodeId>> counted;
+    private final Map<Integer, NodeId> leaders = new ConcurrentHashMap<>();
+
+    /** Whether this node started without a cluster and without data. */
+    private final boolean isBlank;
+
+    /** Registers the message handlers. On the cluster loop, before the bootstrap. */
+    MetadataProtocol(
+            CoreHost host, Members members, LeaderTable table, Supplier<Set<NodeId>> counted) {
+        this.host = host;
+        this.metadata = host.metadata();
+        this.members = members;
+        this.counted = counted;
+        this.isBlank = StandaloneData.isBlank(host.store(), table.count());
+        PeerMessageDispatcher dispatcher = host.ends().dispatcher();
+        dispatcher.onMember(
+                PeerMessageType.METADATA,
+                (from, body) -> metadata.receive(from, PeerMessageDispatcher.copy(body)));
+        dispatcher.onQuestion(PeerMessageType.METADATA, (_, request) -> serve(request));
+        for (int shard = 0; shard < table.count(); shard++) {
+            leaderChanged(shard, table.leader(shard));
+        }
+        table.listen(this::leaderChanged);
+        if (metadata.features().isAtLeast(FeatureLevel.V2)) {
+            refuseOlderReleases();
+        } else {
+            var _ =
+                    metadata.features()
+                            .reached(FeatureLevel.V2)
+                            .thenRunAsync(this::refuseOlderReleases, host.loop());
+        }
+    }
+
+    /**
+     * Starts the store.
+     *
+     * @param initialLevel for a new cluster, as far as all of its nodes support it
+     */
+    void start(Shards shards, BootstrapRecord bootstrap, Voter self, int initialLevel) {
+        // A cluster that grows from a standalone node keeps that node's level.
+        boolean inherits =
+                bootstrap.founders().stream()
+                        .map(NodePlacement::voter)
+                        .anyMatch(voter -> !voter.equals(self) && bootstrap.beginsWith(voter));
+        boolean isNew = isBlank && bootstrap.isFounder(self) && !inherits;
+        int supported =
+                bootstrap.founders().stream()
+                        .map(founder -> members.find(founder.node()))
+                        .mapToInt(peer -> peer == null ? FeatureLevel.INITIAL : peer.featureLevel())
+                        .reduce(initialLevel, Math::min);
+        metadata.start(new ShardMetadata(shards), this, isNew ? supported : FeatureLevel.INITIAL);
+    }
+
+    private void refuseOlderReleases() {
+        members.requireFeatureLevel(FeatureLevel.V2);
+        host.links().requireVersion(Versions.FEATURE_LEVEL_2);
+    }
+
+    private void leaderChanged(int shard, @Nullable NodeId leader) {
+        leaders.compute(shard, (_, _) -> leader);
+        if (members.self().equals(leader)) {
+            metadata.becameLeader(shard);
+        }
+    }
+
+    private void serve(Message.Asked request) {
+        var _ =
+                metadata.serve(PeerMessageDispatcher.copy(request.body()))
+                        .whenComplete(
+                                (response, failure) -> {
+                                    if (failure == null) {
+                                        request.answer(response);
+                                    } else {
+                                        request.refuse(String.valueOf(failure.getMessage()));
+                                    }
+                                });
+    }
+
+    @Override
+    public Map<NodeId, Integer> members() {
+        Map<NodeId, Integer> levels = new TreeMap<>();
+        members.present().forEach(peer -> levels.put(peer.node(), peer.featureLevel()));
+        levels.remove(members.self());
+        return levels;
+    }
+
+    @Override
+    public Set<NodeId> absent() {
+        Set<NodeId> absent = new TreeSet<>(counted.get());
+        members.present().stream().map(Peer::node).forEach(absent::remove);
+        return absent;
+    }
+
+    @Override
+    public int quorum() {
+        return members.size() / 2 + 1;
+    }
+
+    @Override
+    public @Nullable NodeId remoteLeader(int shard) {
+        NodeId leader = leaders.get(shard);
+        return leader != null && host.links().link(leader).filter(PeerLink::isUp).isPresent()
+                ? leader
+                : null;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> call(NodeId to, byte[] request, long timeoutMillis) {
+        return host.ends().sender().ask(to, PeerMessageType.METADATA, request, timeoutMillis);
+    }
+
+    @Override
+    public void send(NodeId to, byte[] message) {
+        host.links()
+                .link(to)
+                .ifPresent(
+                        link -> {
+                            link.offer(Delivery.URGENT, PeerMessageType.METADATA, message);
+                            link.flush();
+                        });
+    }
+}
