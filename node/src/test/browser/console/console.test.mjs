@@ -133,7 +133,7 @@ test('a client is disconnected and banned, and its page says why it went', async
   await assertAccessible(tab);
   await press(tab.getByRole('dialog'), 'Disconnect');
   await closed;
-  await sees(part(tab, 'Last disconnects'), 'an operator ended the connection');
+  await sees(part(tab, 'Last disconnects'), 'disconnected by an operator');
   await press(tab, 'Ban');
   await tab.keyboard.press('Escape');
   assert.deepEqual((await plant.call('BanService/ListBans')).bans, []);

@@ -29,7 +29,7 @@ public record DiskId(long high, long low) implements Comparable<DiskId> {
      */
     public static DiskId parse(String text) {
         if (!TEXT.matcher(text).matches()) {
-            throw new IllegalArgumentException("not the number of a disk: '" + text + "'");
+            throw new IllegalArgumentException("invalid disk ID: '" + text + "'");
         }
         return new DiskId(
                 Long.parseUnsignedLong(text, 0, HALF, 16),

@@ -13,7 +13,7 @@ public record NodeId(String name) implements Comparable<NodeId> {
 
     public NodeId {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("not a name for a node: '" + name + "'");
+            throw new IllegalArgumentException("invalid node name: '" + name + "'");
         }
     }
 

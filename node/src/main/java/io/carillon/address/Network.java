@@ -38,7 +38,7 @@ public record Network(InetAddress address, int prefix) {
             prefix = parts[1].matches("\\d{1,3}") ? Integer.parseInt(parts[1]) : -1;
             if (prefix < 0 || prefix > bits) {
                 throw new IllegalArgumentException(
-                        text + " needs a number from 0 to " + bits + " behind the /");
+                        text + " needs a prefix length from 0 to " + bits + " after the /");
             }
         }
         return new Network(address, prefix);

@@ -39,8 +39,7 @@ public record AccessRules(String node, Access access, List<AclFile> files, Set<S
     /** Reloads the files; blocks on them. */
     ReloadedAcl reload() throws Refused {
         if (files.isEmpty()) {
-            throw new Refused(
-                    Code.NOT_FOUND, "node " + node + " has no access rules: acl.file is not set");
+            throw new Refused(Code.NOT_FOUND, "node " + node + " has no ACL: acl.file is not set");
         }
         String errors =
                 files.stream()
@@ -56,7 +55,8 @@ public record AccessRules(String node, Access access, List<AclFile> files, Set<S
 
     AclRuling check(CheckAclRequest asked) throws Refused {
         if (asked.getQos() < 0 || asked.getQos() > 2) {
-            throw new Refused(Code.INVALID_ARGUMENT, "QoS is 0, 1 or 2, not " + asked.getQos());
+            throw new Refused(
+                    Code.INVALID_ARGUMENT, "QoS must be 0, 1 or 2, not " + asked.getQos());
         }
         if (!asked.getListener().isEmpty() && !listeners.contains(asked.getListener())) {
             throw new Refused(
@@ -65,7 +65,7 @@ public record AccessRules(String node, Access access, List<AclFile> files, Set<S
         }
         String noRules =
                 files.isEmpty() || !asked.getListener().isEmpty()
-                        ? "there are no access rules"
+                        ? "no ACL is configured"
                         : "acl.file is not set; name a listener to check its own ACL";
         AccessDecision decision;
         try {
@@ -89,7 +89,9 @@ public record AccessRules(String node, Access access, List<AclFile> files, Set<S
             case SUBSCRIBE -> access.whySubscribe(identity, TopicFilter.of(asked.getTopic()), qos);
             case RECEIVE -> access.whyReceive(identity, Topic.of(asked.getTopic()));
             case ACTION_UNSPECIFIED, UNRECOGNIZED ->
-                    throw new Refused(Code.INVALID_ARGUMENT, "to publish, or to subscribe?");
+                    throw new Refused(
+                            Code.INVALID_ARGUMENT,
+                            "action is required: publish, subscribe or receive");
         };
     }
 

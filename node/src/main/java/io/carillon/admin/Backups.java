@@ -107,18 +107,17 @@ public final class Backups {
                     Code.INVALID_ARGUMENT,
                     "'"
                             + folder
-                            + "' is no name for a backup: up to 100 letters, digits, '.', '_' and"
-                            + " '-', the first a letter or digit");
+                            + "' is not a valid backup name: use up to 100 letters, digits, '.', '_' and '-', starting"
+                            + " with a letter or digit");
         }
         if (last != null && !last.made().isDone()) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,
-                    last.target() + " is being made; wait until it is whole");
+                    last.target() + " is in progress; wait until it completes");
         }
         Path target = dir.resolve(folder);
         if (Files.exists(target)) {
-            throw new Refused(
-                    Code.ALREADY_EXISTS, target + " is there already; choose another name");
+            throw new Refused(Code.ALREADY_EXISTS, target + " already exists; choose another name");
         }
         Copy copy = new Copy(target, dir.resolve("." + folder), new CompletableFuture<>());
         last = copy;
@@ -129,13 +128,13 @@ public final class Backups {
     private void run(Copy copy) {
         try {
             make(copy);
-            LOG.info("the data of this node was copied to {}", copy.target());
+            LOG.info("backup completed: {}", copy.target());
             copy.made().complete(null);
         } catch (IOException | StorageException e) {
-            LOG.error("no backup was made: {}", e.toString());
+            LOG.error("backup failed: {}", e.toString());
             copy.made().completeExceptionally(e);
         } catch (RuntimeException e) {
-            LOG.error("no backup was made", e);
+            LOG.error("backup failed", e);
             copy.made().completeExceptionally(e);
         }
     }
@@ -205,7 +204,7 @@ public final class Backups {
         Path target = dir.resolve(folder);
         Copy copy = last;
         if (copy == null || !copy.target().equals(target)) {
-            throw new Refused(Code.ABORTED, target + " is not being made; see the node's log");
+            throw new Refused(Code.ABORTED, target + " is not in progress; see the node's log");
         }
         if (!copy.made().isDone()) {
             return BackupProgress.newBuilder().setBytes(bytes(copy.part())).build();
@@ -213,7 +212,7 @@ public final class Backups {
         try {
             copy.made().join();
         } catch (CompletionException e) {
-            throw new Refused(Code.INTERNAL, target + " was not made: " + e.getCause());
+            throw new Refused(Code.INTERNAL, target + " could not be created: " + e.getCause());
         }
         return BackupProgress.newBuilder()
                 .setBytes(bytes(target))

@@ -58,7 +58,7 @@ public record BanAnswers(Bans bans, InstantSource clock) {
             long now = question.getNowMillis();
             long until = asked.hasUntil() ? millis(asked.getUntil()) : Ban.FOREVER;
             if (until <= now) {
-                throw new IllegalArgumentException("the ban would be over at once");
+                throw new IllegalArgumentException("the ban's expiry must be in the future");
             }
             Ban ban = Ban.of(kind, asked.getValue(), asked.getReason(), now, until);
             if (!question.getLift()) {
@@ -68,8 +68,7 @@ public record BanAnswers(Bans bans, InstantSource clock) {
             Ban known = bans.find(ban.key());
             if (known == null) {
                 throw new Refused(
-                        Code.NOT_FOUND,
-                        ban.value() + " is not banned; see who is: carillonctl ban list");
+                        Code.NOT_FOUND, ban.value() + " is not banned; see carillonctl ban list");
             }
             bans.take(List.of(known.lifted(now)));
         } catch (IllegalArgumentException e) {

@@ -78,8 +78,7 @@ public final class NodeControl implements BrokerControl {
     private NodeAnswer elsewhere(String node, NodeQuestion question, long timeoutMillis)
             throws Refused {
         if (!others.names().contains(node)) {
-            throw new Refused(
-                    Code.NOT_FOUND, "there is no node " + node + "; there are " + nodes());
+            throw new Refused(Code.NOT_FOUND, "unknown node " + node + "; known nodes: " + nodes());
         }
         try {
             return NodeAnswer.parseFrom(
@@ -90,17 +89,17 @@ public final class NodeControl implements BrokerControl {
                     Code.UNAVAILABLE,
                     "node "
                             + node
-                            + " does not answer: "
+                            + " is unreachable: "
                             + message(Objects.requireNonNullElse(e.getCause(), e)));
         } catch (TimeoutException e) {
             throw new Refused(
                     Code.DEADLINE_EXCEEDED,
-                    "node " + node + " did not answer within " + timeoutMillis + " ms");
+                    "node " + node + " did not respond within " + timeoutMillis + " ms");
         } catch (InvalidProtocolBufferException e) {
-            throw new Refused(Code.INTERNAL, "the answer of node " + node + " can't be read");
+            throw new Refused(Code.INTERNAL, "cannot decode the response from node " + node);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(Code.CANCELLED, "the call was ended");
+            throw new Refused(Code.CANCELLED, "the call was cancelled");
         }
     }
 

@@ -147,7 +147,7 @@ public record SinkAnswers(
         if (!(config(name).target() instanceof PostgresConfig postgres)) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,
-                    "sink " + name + " has no tables: it is not for PostgreSQL");
+                    "sink " + name + " has no tables: it is not a PostgreSQL sink");
         }
         return GetSinkSchemaResponse.newBuilder()
                 .setSql(new PostgresTables(postgres).schema())

@@ -50,13 +50,16 @@ public final class LogLevels {
         String wanted = level.toUpperCase(Locale.ROOT);
         if (!NAME.matcher(logger).matches()) {
             throw new IllegalArgumentException(
-                    "'" + logger + "' is no package or class, such as io.carillon.net, nor ROOT");
+                    "'"
+                            + logger
+                            + "' is not a logger name; use ROOT, or a package or class such as io.carillon.net");
         }
         if (!wanted.isEmpty() && !LEVELS.contains(wanted)) {
-            throw new IllegalArgumentException("'" + level + "' is none of " + LEVELS);
+            throw new IllegalArgumentException("'" + level + "' is not one of " + LEVELS);
         }
         if (wanted.isEmpty() && logger.equalsIgnoreCase(ROOT)) {
-            throw new IllegalArgumentException("ROOT has no parent to follow: give it a level");
+            throw new IllegalArgumentException(
+                    "ROOT has no parent to inherit from: specify a level");
         }
         boolean known = context().exists(logger) != null;
         String name = known ? logger : CLASS.matcher(logger).replaceFirst("$1");

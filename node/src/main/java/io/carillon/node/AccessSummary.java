@@ -26,13 +26,13 @@ final class AccessSummary {
                         && auth.certificate().userName() != CertificateName.NONE;
         List<String> who = new ArrayList<>();
         if (named) {
-            who.add("whoever has a certificate");
+            who.add("clients with a certificate");
         }
         if (!named || !demanded) {
-            checks.forEach(check -> who.add("whom " + check.name() + " accepts"));
+            checks.forEach(check -> who.add("clients authenticated by " + check.name()));
             switch (auth.allowAnonymous()) {
-                case TRUE -> who.add("anybody, without credentials");
-                case LOOPBACK -> who.add("anybody on this host");
+                case TRUE -> who.add("anonymous clients from any host");
+                case LOOPBACK -> who.add("anonymous clients on this host");
                 case FALSE -> {}
             }
         }
@@ -40,8 +40,8 @@ final class AccessSummary {
                 + listener.name()
                 + " at "
                 + listener.bind()
-                + " lets in "
-                + (who.isEmpty() ? "nobody" : String.join("; ", who))
-                + (demanded && !named ? "; all need a certificate, too" : "");
+                + " accepts "
+                + (who.isEmpty() ? "no clients" : String.join("; ", who))
+                + (demanded && !named ? "; a client certificate is also required" : "");
     }
 }

@@ -99,7 +99,7 @@ final class AdminSetup {
                             && refusal.reason() != ReasonCode.BAD_USER_NAME_OR_PASSWORD) {
                         throw new Refused(
                                 Code.RESOURCE_EXHAUSTED,
-                                "too many passwords were tried; wait a minute, or use a token");
+                                "too many failed logins; wait a minute, or use a token");
                     }
                     return outcome instanceof AuthResult.Accepted accepted
                             ? Optional.of(() -> accepted.identity().proof().whyWithdrawn() == null)

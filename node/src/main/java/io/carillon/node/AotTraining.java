@@ -55,7 +55,7 @@ final class AotTraining {
             throws IOException, ConfigException, StartException {
         List<String> kind = List.of(arguments);
         if (!kind.equals(ALONE) && !kind.equals(CLUSTER)) {
-            System.err.println("carillon: --make-aot takes nothing, or the word cluster");
+            System.err.println("carillon: --make-aot takes no argument, or cluster");
             System.exit(1);
         }
         try (Logging _ =

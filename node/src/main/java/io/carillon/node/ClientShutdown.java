@@ -66,7 +66,7 @@ final class ClientShutdown implements AutoCloseable {
                         () -> step(atOnce, gone), 0, STEP_MILLIS, TimeUnit.MILLISECONDS);
         try {
             if (!gone.await(stepsMax * STEP_MILLIS, TimeUnit.MILLISECONDS)) {
-                LOG.warn("{} clients did not go in time", connections.openConnections());
+                LOG.warn("{} clients did not disconnect in time", connections.openConnections());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

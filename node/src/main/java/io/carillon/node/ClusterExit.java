@@ -22,8 +22,8 @@ import java.util.List;
  */
 final class ClusterExit {
     private static final String FIRST =
-            ". Retire the other nodes first (carillonctl node retire NAME) and stop them when they"
-                    + " may be; if they are gone for good, run --recover-alone with their names";
+            ". Retire the other nodes first (carillonctl node retire NAME) and stop them once they hold"
+                    + " no replicas; if they are permanently lost, run --recover-alone with their names";
 
     private final CarillonConfig config;
     private final PrintStream out;
@@ -49,16 +49,16 @@ final class ClusterExit {
                     new StoredBootstrapRecord(store, ClusterCore.SPACE);
             BootstrapStatus held = bootstrapRecord.held();
             if (held == null) {
-                out.println("This is no node of a cluster: there is nothing to do.");
+                out.println("This is not a cluster node: there is nothing to do.");
                 return 0;
             }
             check(store, held);
             if (!yes) {
                 out.println(
-                        "All that clients have left in the cluster is on this node, "
+                        "This node, "
                                 + held.from().node()
-                                + ", which would leave it for good. Other nodes must never run"
-                                + " again with the data that they had.");
+                                + ", has all of the cluster's data and would leave the cluster permanently. The other nodes"
+                                + " must never be started with their old data.");
                 out.println("NOTHING HAS BEEN CHANGED. Add --yes to do it.");
                 return 1;
             }
@@ -79,8 +79,8 @@ final class ClusterExit {
                 return; // the cluster has stored nothing yet
             }
             throw new StartException(
-                    "this node has no replica of any shard. To run a node alone without what the"
-                            + " cluster has, start it with an empty node.dataDir");
+                    "this node has no replica of any shard. To run it standalone without the cluster's data,"
+                            + " start it with an empty node.dataDir");
         }
         List<String> obstacles =
                 StandaloneState.obstacles(
@@ -90,7 +90,9 @@ final class ClusterExit {
                     obstacles.getFirst()
                             + (obstacles.size() == 1
                                     ? ""
-                                    : ", and " + (obstacles.size() - 1) + " more shards can't go")
+                                    : ", and "
+                                            + (obstacles.size() - 1)
+                                            + " more shards cannot be converted")
                             + FIRST);
         }
     }

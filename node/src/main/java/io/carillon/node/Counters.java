@@ -123,26 +123,26 @@ final class Counters {
                 traffic.publishes(),
                 new DurationTable(
                         "delivery.seconds",
-                        "From a message's arrival until it is written to a connected subscriber of"
-                                + " the same node, of one in 64",
+                        "Delivery latency from a message's arrival until it is written to a connected subscriber on"
+                                + " the same node; sampled 1 in 64",
                         deliveryLoops::deliveries),
                 new DurationTable(
                         "acknowledgement.seconds",
-                        "From the arrival of a QoS 1 or 2 message until PUBACK or PUBREC, of one in"
-                                + " 64",
+                        "Acknowledgement latency from the arrival of a QoS 1 or 2 message to PUBACK or PUBREC;"
+                                + " sampled 1 in 64",
                         deliveryLoops::acknowledgements),
                 new DurationTable(
                         "commit.seconds",
-                        "From the writing of a record until it is durable, on a majority of its"
-                                + " replicas in a cluster; one at a time for each shard",
+                        "Commit latency from appending a record until it is durable, on a quorum of replicas in a"
+                                + " cluster; sampled one at a time per shard",
                         () -> List.of(shards.commits)),
                 new DurationTable(
                         "log.sync.seconds",
-                        "How long the disk takes for a sync",
+                        "Disk sync (fsync) latency",
                         () -> List.of(log.get().syncs())),
                 new DurationTable(
                         "loop.delay.seconds",
-                        "How long a task waits for a loop, measured once a second",
+                        "Event loop delay: how long a task waits to run, sampled once a second",
                         "loop",
                         loopDelays));
     }

@@ -19,15 +19,14 @@ final class Durability {
     static String promise(Fsync fsync) {
         return switch (fsync) {
             case Fsync.Always() ->
-                    "what is acknowledged is on this node's disk: it survives a loss of power";
+                    "acknowledged messages are synced to this node's disk and survive a power failure";
             case Fsync.Every(long millis) ->
-                    "what is acknowledged survives the end of this process; a loss of power may"
-                            + " take the last "
+                    "acknowledged messages survive a process crash; a power failure may lose the last "
                             + millis
                             + " ms (storage.fsync)";
             case Fsync.Os() ->
-                    "what is acknowledged survives the end of this process; a loss of power may"
-                            + " take half a minute of it (storage.fsync is os)";
+                    "acknowledged messages survive a process crash; a power failure may lose the last half"
+                            + " minute (storage.fsync is os)";
         };
     }
 }

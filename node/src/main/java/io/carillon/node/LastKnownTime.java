@@ -46,8 +46,8 @@ final class LastKnownTime implements AutoCloseable {
             Instant known = Instant.parse(Files.readString(file).strip());
             if (known.isAfter(clock.instant())) {
                 LOG.warn(
-                        "this machine's clock is behind {}, when this node last ran: for {} minutes"
-                                + " new deadlines count from then; see that NTP runs here",
+                        "this machine's clock is behind {}, when this node last ran; for {} minutes new deadlines"
+                                + " are based on that time. Check NTP",
                         known,
                         GuardedClock.STEADY.toMinutes());
             }
@@ -55,7 +55,7 @@ final class LastKnownTime implements AutoCloseable {
         } catch (NoSuchFileException _) {
             // The first start.
         } catch (IOException | DateTimeException | ArithmeticException e) {
-            LOG.info("{} tells no time, and is written anew: {}", file, e.toString());
+            LOG.info("{} has no valid timestamp and will be rewritten: {}", file, e.toString());
             forget(file);
         }
         return new LastKnownTime(file, clock);

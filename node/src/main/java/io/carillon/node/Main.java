@@ -43,11 +43,11 @@ public final class Main {
             case Startup.RecoverAlone(CarillonConfig config, List<String> gone, boolean yes) ->
                     onData(
                             () -> new LoneRecovery(config, gone, System.out).run(yes),
-                            "nothing is recovered");
+                            "nothing was recovered");
             case Startup.MakeStandalone(CarillonConfig config, boolean yes) ->
                     onData(
                             () -> new ClusterExit(config, System.out).run(yes),
-                            "the node is still of its cluster");
+                            "the node is still a cluster member");
             case Startup.Check(CarillonConfig config) -> {
                 // The readers log what they load, which is of no interest here.
                 var _ = Logging.start(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.ERROR));
@@ -88,13 +88,12 @@ public final class Main {
         // Java would write it to standard error, in text.
         Thread.setDefaultUncaughtExceptionHandler(
                 (thread, e) -> process.fail("Exception in thread \"" + thread.getName() + "\"", e));
-        LOG.info("carillon {} starts as node {}", Version.TEXT, config.get(NodeKeys.NAME));
+        LOG.info("carillon {} is starting as node {}", Version.TEXT, config.get(NodeKeys.NAME));
         SecretFiles.open(config)
                 .forEach(
                         file ->
                                 LOG.warn(
-                                        "everybody on this host can read {}, which holds secrets:"
-                                                + " chmod o-r it",
+                                        "{} contains secrets and is world-readable: chmod o-r it",
                                         file));
         CompletableFuture<Broker> started = new CompletableFuture<>();
         AtomicInteger status = new AtomicInteger();
@@ -136,7 +135,7 @@ public final class Main {
 
     /** The node's cluster does without it: a supervisor may start it again. */
     private static void end(String reason, ProcessLines process, AtomicInteger status) {
-        process.fail("carillon stops: " + reason);
+        process.fail("carillon is stopping: " + reason);
         Thread.ofPlatform().name("end").start(() -> fail(status));
     }
 
@@ -169,7 +168,7 @@ public final class Main {
                 .start(() -> haltAfter(timeoutMillis, logging.process()));
         try {
             Broker broker = started.join();
-            LOG.info("carillon stops");
+            LOG.info("carillon is stopping");
             broker.close();
             LOG.info("carillon has stopped");
         } catch (CancellationException e) {
@@ -188,7 +187,9 @@ public final class Main {
             Thread.currentThread().interrupt();
         }
         process.fail(
-                "carillon did not stop within " + millis + " ms (node.shutdownTimeout): it ends");
+                "carillon did not stop within "
+                        + millis
+                        + " ms (node.shutdownTimeout); forcing exit");
         Runtime.getRuntime().halt(1);
     }
 

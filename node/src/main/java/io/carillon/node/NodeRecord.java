@@ -37,7 +37,7 @@ final class NodeRecord {
         int before = ByteBuffer.wrap(made).getInt();
         if (before != shards) {
             throw new StartException(
-                    "the data directory was made with cluster.shards "
+                    "the data directory was created with cluster.shards "
                             + before
                             + ", which cannot change to "
                             + shards

@@ -19,7 +19,7 @@ final class ServiceManager {
             new ProcessBuilder("systemd-notify", "--ready").inheritIO().start();
         } catch (IOException e) {
             LOG.warn(
-                    "systemd is not told that the node is ready: {}; give the unit Type=exec",
+                    "cannot notify systemd that the node is ready: {}; set Type=exec in the unit",
                     e.getMessage());
         }
     }

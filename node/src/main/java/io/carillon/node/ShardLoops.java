@@ -52,7 +52,7 @@ final class ShardLoops implements AutoCloseable {
                     .get(SETTLE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException | RejectedExecutionException e) {
             LOG.warn(
-                    "the shards are still busy after {} s: {} tasks wait",
+                    "the shards are still busy after {} s: {} tasks are pending",
                     SETTLE_SECONDS_MAX,
                     pending());
         }

@@ -29,7 +29,7 @@ final class ShutdownDelay implements AutoCloseable {
         if (!wasReady || millis == 0) {
             return;
         }
-        LOG.info("clients are let in for {} ms more (node.shutdownDelay)", millis);
+        LOG.info("accepting clients for another {} ms (node.shutdownDelay)", millis);
         try {
             // Nobody counts down: this is a wait that only an interruption ends earlier.
             new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);

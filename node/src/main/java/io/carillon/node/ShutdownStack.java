@@ -32,7 +32,7 @@ final class ShutdownStack implements Reloadable, AutoCloseable {
                 part.closing().close();
                 LOG.debug("closed: {}", part.name());
             } catch (Exception e) {
-                LOG.error("{} did not close in good order", part.name(), e);
+                LOG.error("{} did not shut down cleanly", part.name(), e);
             }
         }
     }

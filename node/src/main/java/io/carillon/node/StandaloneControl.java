@@ -43,7 +43,7 @@ record StandaloneControl(String self, Shards led) implements ClusterAdmin {
 
     @Override
     public void drain(int clientsPerSecond) throws Refused {
-        throw alone("nobody could take its clients; to stop it in good order, send it SIGTERM");
+        throw alone("no other node can take its clients; send SIGTERM for a graceful shutdown");
     }
 
     @Override
@@ -56,12 +56,12 @@ record StandaloneControl(String self, Shards led) implements ClusterAdmin {
 
     @Override
     public void retire(boolean undo) throws Refused {
-        throw alone("what it has is nowhere else");
+        throw alone("its data has no other replica");
     }
 
     @Override
     public void remove(String node) throws Refused {
-        throw alone("there is none to remove");
+        throw alone("there is no other node to remove");
     }
 
     private static Refused alone(String consequence) {

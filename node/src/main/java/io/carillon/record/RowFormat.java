@@ -57,8 +57,7 @@ final class RowFormat {
 
     private static StorageException damaged(@Nullable Throwable cause) {
         return new StorageException(
-                "a stored row is damaged though its checksum holds: keep the data directory and report"
-                        + " this",
+                "a stored row is corrupt although its checksum is valid: keep the data directory and report this",
                 cause);
     }
 }

@@ -220,7 +220,8 @@ final class AccessRulesIT {
         assertContains(
                 allowed, ctl("acl", "check", "--user", "press-7", "publish", "devices/press-7/up"));
         assertTrue(ctl("acl", "check", "publish", "x").endsWith("exit 1"));
-        assertContains("the broker's own", ctl("acl", "check", "-u", "ann", "publish", "$SYS/x"));
+        assertContains(
+                "reserved for the broker", ctl("acl", "check", "-u", "ann", "publish", "$SYS/x"));
         try (AdminCalls admin =
                 new AdminCalls(broker.adminAddress().orElseThrow(), folder.resolve("data"))) {
             Explanation explanation =

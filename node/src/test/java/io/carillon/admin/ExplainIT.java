@@ -113,14 +113,14 @@ final class ExplainIT {
     @Test
     void nobodyKnowsTheClient() {
         Explanation explanation = explain("stranger", "home/temp", "");
-        assertStops(explanation, "connection", "has no session that waits for it");
+        assertStops(explanation, "connection", "has no durable session");
         Mqtt5BlockingClient visitor = client("visitor");
         visitor.connect();
         visitor.disconnect();
         assertStops(
                 explain("visitor", "home/temp", ""),
                 "connection",
-                "its connection ended: the client disconnected");
+                "its connection closed: the client disconnected");
     }
 
     @Test
@@ -144,8 +144,11 @@ final class ExplainIT {
                 Mqtt5SubAckException.class,
                 () -> client.subscribeWith().topicFilter("a/b/c/d/e/f/g/h/#").send());
         Explanation explanation = explain("deep", "a/b/c/d/e/f/g/h", "");
-        assertStops(explanation, "authorization", "asked for a/b/c/d/e/f/g/h/# and was refused");
-        assertStops(explanation, "filter", "deep subscribes to nothing");
+        assertStops(
+                explanation,
+                "authorization",
+                "tried to subscribe to a/b/c/d/e/f/g/h/# and was rejected");
+        assertStops(explanation, "filter", "deep has no subscriptions");
     }
 
     @Test
@@ -158,7 +161,7 @@ final class ExplainIT {
         assertStops(
                 explain("near", "home/upper/Temp", ""),
                 "filter",
-                "names have to be the same to the letter");
+                "topic levels must match exactly");
     }
 
     @Test
@@ -174,10 +177,7 @@ final class ExplainIT {
         assertTrue(explanation.getArrives());
         assertChanges(explanation, "shared-group", "with another client: each message goes to one");
         second.disconnect();
-        assertStops(
-                explain("worker-2", "jobs/1", ""),
-                "shared-group",
-                "go to its members that are connected");
+        assertStops(explain("worker-2", "jobs/1", ""), "shared-group", "go to connected members");
     }
 
     @Test
@@ -192,8 +192,7 @@ final class ExplainIT {
     @Test
     void itsQosIsLowered() {
         subscribed("modest", "qos/#", MqttQos.AT_MOST_ONCE);
-        assertChanges(
-                explain("modest", "qos/1", ""), "qos", "published with QoS 1 and sent with 0");
+        assertChanges(explain("modest", "qos/1", ""), "qos", "downgraded from QoS 1 to 0");
     }
 
     @Test
@@ -208,7 +207,8 @@ final class ExplainIT {
                                 .setClientId("small")
                                 .setTopic("size/1")
                                 .setPayloadBytes(500));
-        assertStops(explanation, "packet-size", "a larger packet than small takes, 200 bytes");
+        assertStops(
+                explanation, "packet-size", "exceeds the Maximum Packet Size of small, 200 bytes");
         assertRecent(explanation, "too-large", 1);
     }
 
@@ -220,7 +220,7 @@ final class ExplainIT {
         assertChanges(
                 explain("sleeper", "night/1", ""),
                 "connection",
-                "the message waits until it is back");
+                "the message is queued until it reconnects");
         for (int i = 0; i < QUEUE_MESSAGES; i++) {
             publish("night/1", MqttQos.AT_LEAST_ONCE, 10);
         }
@@ -248,7 +248,7 @@ final class ExplainIT {
                                 .setClientId("away")
                                 .setTopic("away/1")
                                 .setQos(0));
-        assertStops(explanation, "connection", "messages of QoS 0 do not wait for it");
+        assertStops(explanation, "connection", "QoS 0 messages are not queued for it");
         assertRecent(explanation, "offline-qos0", 1);
     }
 
@@ -263,7 +263,7 @@ final class ExplainIT {
                         .setExpiry(Duration.newBuilder().setSeconds(5));
         assertEquals(Outcome.PASSES, step(explain(request), "expiry").getOutcome());
         late.disconnect();
-        assertChanges(explain(request), "expiry", "late does not take it within 5 s");
+        assertChanges(explain(request), "expiry", "unless late receives it within 5 s");
     }
 
     @Test
@@ -298,7 +298,7 @@ final class ExplainIT {
                 }
                 explanation = explain(request);
             }
-            assertStops(explanation, "connection", "slow reads more slowly than it is sent");
+            assertStops(explanation, "connection", "slow is a slow consumer");
             publisher.publishWith().topic("flood/1").payload(new byte[10]).send();
             publisher.publishWith().topic("none").qos(MqttQos.AT_LEAST_ONCE).send();
             assertTrue(
@@ -310,10 +310,10 @@ final class ExplainIT {
     @Test
     void whatCannotBeAsked() {
         assertEquals(
-                "INVALID_ARGUMENT: a topic name holds no '+', '#' or U+0000: a/#",
+                "INVALID_ARGUMENT: a topic name cannot contain '+', '#' or U+0000: a/#",
                 refusal(() -> explain("reader", "a/#", "")));
         assertEquals(
-                "INVALID_ARGUMENT: name what to trace: a client id, a topic filter or an address",
+                "INVALID_ARGUMENT: specify what to trace: a client ID, a topic filter or an address",
                 refusal(() -> diagnosis().trace(TraceRequest.getDefaultInstance()).next()));
     }
 
@@ -326,7 +326,7 @@ final class ExplainIT {
                                         .setClientId("traced")
                                         .setPayloadBytes(3)
                                         .build());
-        assertEquals("is traced from here on", events.next().getText());
+        assertEquals("tracing started", events.next().getText());
         Mqtt5BlockingClient traced = client("traced");
         traced.connect();
         traced.publishWith().topic("trace/1").payload("hello".getBytes(UTF_8)).send();

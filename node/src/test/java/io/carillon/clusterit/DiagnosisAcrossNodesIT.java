@@ -79,7 +79,7 @@ final class DiagnosisAcrossNodesIT {
         Iterator<TraceEvent> events =
                 calls.diagnosis().trace(TraceRequest.newBuilder().setTopicFilter(topic).build());
         for (int i = 0; i < 3; i++) {
-            assertEquals("is traced from here on", events.next().getText());
+            assertEquals("tracing started", events.next().getText());
         }
         publisher.publish(Message.of(topic, "x", 1));
         Set<String> seen = new TreeSet<>();

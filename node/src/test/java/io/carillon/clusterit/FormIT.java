@@ -75,9 +75,9 @@ final class FormIT {
         try (ClusterNode stranger = stranger("stranger", "cluster.name=another")) {
             stranger.launch();
             String ours = THREE.cluster().name();
-            awaitText(stranger, "belongs to the cluster '" + ours + "' and is refused");
+            awaitText(stranger, "it belongs to the cluster '" + ours + "', but");
             awaitTextAtAnyNode("node stranger at ");
-            awaitTextAtAnyNode("belongs to the cluster 'another' and is refused");
+            awaitTextAtAnyNode("it belongs to the cluster 'another', but");
             stranger.awaitUnready();
         }
         THREE.cluster().awaitReady();

@@ -81,7 +81,7 @@ final class RecoveryIT {
                 assertThrows(
                         AssertionError.class,
                         () -> last.command("--recover-alone", "node-1,node-2", "--yes"));
-        assertTrue(runs.getMessage().contains("nothing is recovered"), runs.getMessage());
+        assertTrue(runs.getMessage().contains("nothing was recovered"), runs.getMessage());
         last.process().kill9();
         AssertionError dry =
                 assertThrows(

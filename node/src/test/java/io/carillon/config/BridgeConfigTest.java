@@ -70,7 +70,7 @@ final class BridgeConfigTest {
                 "bridges.plant.protocol=4             | is not 5 or 3.1.1",
                 "bridges.plant.passwordFile=/no/file  | no readable file at /no/file",
                 "bridges.plant.tls.ca=/x              | needs bridges.plant.tls.enabled: true",
-                "bridges.plant.stateTopic=a/#         | holds no '+', '#'",
+                "bridges.plant.stateTopic=a/#         | cannot contain '+', '#'",
                 "bridges.other.remotes=a:1            | bridge other needs bridges.other.topics",
                 "bridges.plant.topic=a                | did you mean bridges.plant.topics?"
             })

@@ -117,9 +117,8 @@ final class ClusterConfigTest {
                 "cluster.drainTimeout=30s | has to be shorter than node.shutdownTimeout",
                 "cluster.discovery=multicast | is not one of seeds, dns, kubernetes",
                 "cluster.discovery=dns | cluster.discovery dns needs cluster.dns.name: ",
-                "cluster.dns.name=a | option --set: cluster.dns.name is not for cluster.discovery"
-                        + " seeds",
-                "cluster.kubernetes.port=1 | is not for cluster.discovery seeds",
+                "cluster.dns.name=a | option --set: cluster.dns.name does not apply to cluster.discovery seeds",
+                "cluster.kubernetes.port=1 | does not apply to cluster.discovery seeds",
                 "cluster.kubernetes.url=ftp://a | is not a URL such as",
                 "cluster.name=a b | is not a cluster name"
             })

@@ -39,7 +39,7 @@ final class RedactionTest {
                 "wrong password of user ann",
                 "auth.passwords.file: /etc/carillon/users, line 3: no hash",
                 "the call has an authorization header that is not 'Bearer TOKEN'",
-                "listener tcp at [::1]:1883 lets in anybody on this host",
+                "listener tcp at [::1]:1883 accepts anonymous clients on this host",
                 "bridge b: mqtt://broker.example.org:1883 answers nothing",
             })
     void allElseStays(String told) {

@@ -207,7 +207,7 @@ final class DisconnectTest {
         TestClient curious = broker.open().in(MqttVersion.V5, "b");
         curious.send(connect(MqttVersion.V5, "b"));
         assertEquals(
-                "CONNECT: a connection has one CONNECT only",
+                "CONNECT: a second CONNECT on the same connection",
                 curious.expect(Disconnect.class).reasonString());
     }
 

@@ -44,11 +44,11 @@ final class AccessSummaryTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "NONE     | CN   | FALSE    | whom auth.jwt accepts",
-                "NONE     | CN   | LOOPBACK | whom auth.jwt accepts; anybody on this host",
-                "OPTIONAL | CN   | FALSE    | whoever has a certificate; whom auth.jwt accepts",
-                "REQUIRED | CN   | TRUE     | whoever has a certificate",
-                "REQUIRED | NONE | FALSE    | whom auth.jwt accepts; all need a certificate, too"
+                "NONE     | CN   | FALSE    | clients authenticated by auth.jwt",
+                "NONE     | CN   | LOOPBACK | clients authenticated by auth.jwt; anonymous clients on this host",
+                "OPTIONAL | CN   | FALSE    | clients with a certificate; clients authenticated by auth.jwt",
+                "REQUIRED | CN   | TRUE     | clients with a certificate",
+                "REQUIRED | NONE | FALSE    | clients authenticated by auth.jwt; a client certificate is also required"
             })
     void oneLineForEachListener(
             ClientAuth clientAuth, CertificateName user, AnonymousPolicy anonymous, String who) {
@@ -83,7 +83,7 @@ final class AccessSummaryTest {
                         Optional.empty(),
                         Optional.empty());
         assertEquals(
-                "listener tls at 0.0.0.0:8883 lets in " + who,
+                "listener tls at 0.0.0.0:8883 accepts " + who,
                 AccessSummary.of(listener, auth, List.of(TOKENS)));
     }
 }

@@ -146,7 +146,7 @@ final class BrokerTest {
         StartException error =
                 assertThrows(StartException.class, () -> start("cluster.shards=8").close());
         assertEquals(
-                "the data directory was made with cluster.shards 16, which cannot change to 8; set"
+                "the data directory was created with cluster.shards 16, which cannot change to 8; set"
                         + " cluster.shards to 16, or start with an empty node.dataDir",
                 error.getMessage());
         start().close(); // nothing of it stayed open
@@ -198,7 +198,7 @@ final class BrokerTest {
         assertEquals(
                 "the admin API can't use admin.tls: the key in "
                         + key
-                        + " is not that of a certificate in "
+                        + " does not match any certificate in "
                         + certificate
                         + " (CN=n1)",
                 error.getMessage());

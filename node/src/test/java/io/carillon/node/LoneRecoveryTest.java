@@ -34,7 +34,7 @@ class LoneRecoveryTest {
     @Test
     void theOnesThatAreGoneAreNodesAndNotThisOne() {
         assertEquals("node n1 is this one: run the command on a node that is left", refusal("n1"));
-        assertEquals("--recover-alone: not a name for a node: ''", refusal("n2,"));
+        assertEquals("--recover-alone: invalid node name: ''", refusal("n2,"));
     }
 
     @Test

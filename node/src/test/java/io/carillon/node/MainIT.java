@@ -144,7 +144,7 @@ final class MainIT {
                     .hold(new BootstrapStatus(other.voter(), bootstrapRecord, true));
         }
         assertEndsWithOne(
-                "carillon cannot start: the data directory is that of n2",
+                "carillon cannot start: the data directory belongs to n2",
                 inCluster(Loopback.host().member()));
     }
 

@@ -145,8 +145,8 @@ final class PrivateKeysTest {
         ASN1ObjectIdentifier scrypt = MiscObjectIdentifiers.id_scrypt;
         assertFails(
                 encrypted(pbkdf2, new PBKDF2Params(salt, Integer.MAX_VALUE)),
-                "key.pem asks for too much work to be decrypted: more than 10000000"
-                        + " rounds; write the key anew with `openssl pkcs8");
+                "key.pem is too expensive to decrypt: more than 10000000 rounds; re-encrypt the key with"
+                        + " `openssl pkcs8");
         assertFails(
                 encrypted(scrypt, new ScryptParams(salt, 1 << 20, 8, 1)),
                 "more than 64 MiB of memory");
@@ -187,13 +187,13 @@ final class PrivateKeysTest {
             delimiter = '|',
             value = {
                 "''                                                 | is not a PEM file",
-                "-----BEGIN CERTIFICATE-----AAAA-----END CERTIFICATE----- | holds no private key",
-                "-----BEGIN PRIVATE KEY-----AAAA-----END PRIVATE KEY----- | or a damaged one",
+                "-----BEGIN CERTIFICATE-----AAAA-----END CERTIFICATE----- | contains no private key",
+                "-----BEGIN PRIVATE KEY-----AAAA-----END PRIVATE KEY----- | or a corrupt one",
                 "-----BEGIN PRIVATE KEY-----A-----END PRIVATE KEY----- | is damaged",
                 "-----BEGIN RSA PRIVATE KEY-----Proc-Type: 4,ENCRYPTED-----END RSA PRIVATE KEY-----"
                         + " | is encrypted: set a.password",
-                "-----BEGIN OPENSSH PRIVATE KEY-----AAAA-----END OPENSSH PRIVATE KEY-----"
-                        + " | a key of a kind that TLS does not use: OPENSSH PRIVATE KEY",
+                "-----BEGIN OPENSSH PRIVATE KEY-----AAAA-----END OPENSSH PRIVATE KEY----- | a key type that"
+                        + " TLS does not support: OPENSSH PRIVATE KEY",
             })
     void whatIsNoKeyIsExplained(String text, String cause) throws IOException {
         assertFails(text, cause);

@@ -69,7 +69,7 @@ final class TlsIdentityTest {
         assertEquals(
                 "the key in "
                         + key
-                        + " is not that of a certificate in "
+                        + " does not match any certificate in "
                         + certificates
                         + " (CN=issuer; CN=root)",
                 error.getMessage());
@@ -104,7 +104,7 @@ final class TlsIdentityTest {
         Files.write(file, bundle("root").getCertificate().getEncoded());
         PemException error = assertThrows(PemException.class, () -> CertificateFile.read(file));
         assertTrue(
-                error.getMessage().startsWith(file + " is binary, not PEM: convert it"),
+                error.getMessage().startsWith(file + " is binary, not PEM: convert a certificate"),
                 error.getMessage());
     }
 
@@ -112,7 +112,7 @@ final class TlsIdentityTest {
     void aKeyInPlaceOfACertificateIsExplained() throws Exception {
         Path key = key("server");
         PemException error = assertThrows(PemException.class, () -> CertificateFile.read(key));
-        assertTrue(error.getMessage().endsWith("are certificate and key mixed up?"));
+        assertTrue(error.getMessage().endsWith("are the certificate and key files swapped?"));
     }
 
     private Path certificates(String names) throws Exception {

@@ -85,7 +85,7 @@ final class DeadLettersTest {
         expect(3, "no dead letter 0-1", "dead-letters show s 0-1");
         expect(3, "no dead letter 0-1", "dead-letters replay s 0-1");
         expect(2, "looks like", "dead-letters show s first");
-        expect(3, "no sink", "dead-letters list other");
+        expect(3, "unknown sink", "dead-letters list other");
         expect(0, "Replayed 1", "dead-letters replay s 0-2");
         expect(0, "Replayed 1", "dead-letters replay s");
 

@@ -237,6 +237,6 @@ final class HttpSinkTest {
                 node.ctl()
                         .run("sink", "show", "other")
                         .contains("unknown sink other; known sinks: [s]"));
-        assertTrue(node.ctl().run("sink", "schema", "s").contains("it is not for PostgreSQL"));
+        assertTrue(node.ctl().run("sink", "schema", "s").contains("it is not a PostgreSQL sink"));
     }
 }

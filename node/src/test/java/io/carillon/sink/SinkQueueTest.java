@@ -218,7 +218,7 @@ final class SinkQueueTest {
         node.ctl()
                 .expect(
                         7,
-                        "publishers are refused",
+                        "publishes are rejected",
                         "explain",
                         "--client=$sink/s/0",
                         "--topic=a/1");

@@ -13,7 +13,7 @@ public record Space(String name) {
     public Space {
         // RocksDB's own first column family is called default; the store keeps its marks there.
         if (!NAME.matcher(name).matches() || name.equals("default")) {
-            throw new IllegalArgumentException("not a name for a space: " + name);
+            throw new IllegalArgumentException("invalid space name: " + name);
         }
     }
 }

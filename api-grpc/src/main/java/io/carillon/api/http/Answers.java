@@ -83,12 +83,12 @@ final class Answers {
             throw found.getMissingShardsCount() > 0
                     ? new Problem(
                             Status.Code.UNAVAILABLE,
-                            "no node leads the shards "
+                            "shards "
                                     + found.getMissingShardsList()
-                                    + ", which may have it; try again")
+                                    + ", which may hold the message, have no leader; try again")
                     : new Problem(
                             Status.Code.NOT_FOUND,
-                            "nothing is retained under that topic; GET /api/v1/retained lists what is");
+                            "nothing is retained under that topic; list retained messages with GET /api/v1/retained");
         }
         var message = found.getMessages(0);
         if (!Responses.BYTES.equals(headers.get(HttpHeaderNames.ACCEPT))) {
@@ -97,11 +97,11 @@ final class Answers {
         if (message.getPayload().size() < message.getPayloadBytes()) {
             throw new Problem(
                     Status.Code.FAILED_PRECONDITION,
-                    "the admin API shows "
+                    "the admin API returns only "
                             + message.getPayload().size()
                             + " of the payload's "
                             + message.getPayloadBytes()
-                            + " bytes; subscribe by MQTT for all");
+                            + " bytes; subscribe over MQTT for the full payload");
         }
         return Responses.of(
                 HttpResponseStatus.OK, Responses.BYTES, message.getPayload().toByteArray());

@@ -84,7 +84,7 @@ final class Exchange {
             if (!(connection.next(deadline) instanceof Chunk(byte[] bytes, boolean last))) {
                 keepAlive = false;
                 bodyRead = true;
-                throw Problem.malformed("its chunks are broken");
+                throw Problem.malformed("invalid chunked encoding");
             }
             bodyRead = last;
             if (body.size() + bytes.length > max) {

@@ -127,7 +127,7 @@ final class HttpApi {
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
         if (reads && HttpUtil.getContentLength(request, 0L) > 0) {
-            throw Problem.invalid("this route takes no body; leave it out");
+            throw Problem.invalid("this route takes no body; remove it");
         }
         Optional<FullHttpResponse> file =
                 reads ? ConsoleFiles.find(path, request.headers()) : Optional.empty();
@@ -135,7 +135,7 @@ final class HttpApi {
                 () ->
                         new Problem(
                                 Status.Code.NOT_FOUND,
-                                "there is nothing at "
+                                "no route for "
                                         + request.method()
                                         + " "
                                         + path
@@ -151,7 +151,7 @@ final class HttpApi {
             if (!bodies.tryAcquire(bytes)) {
                 throw new Problem(
                         Status.Code.UNAVAILABLE,
-                        "too many large requests are under way at this node; try again");
+                        "too many large requests are in flight on this node; try again");
             }
             try {
                 call.ask(

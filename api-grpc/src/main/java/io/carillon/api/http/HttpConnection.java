@@ -88,7 +88,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.debug(
-                "the connection of {} to admin.http.bind failed: {}",
+                "admin HTTP connection from {} failed: {}",
                 channel.remoteAddress(),
                 cause.toString());
         context.close();
@@ -113,7 +113,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             } while (exchange.finish());
         } catch (IOException e) {
             LOG.debug(
-                    "the connection of {} to admin.http.bind ends: {}",
+                    "admin HTTP connection from {} closed: {}",
                     channel.remoteAddress(),
                     e.getMessage());
         } catch (RuntimeException e) {
@@ -137,7 +137,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         try {
             Input input = inbox.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (input == null || input instanceof Closed) {
-                throw new IOException(input == null ? "it sends nothing" : "it was closed");
+                throw new IOException(input == null ? "read timed out" : "it was closed");
             }
             return input;
         } catch (InterruptedException e) {
@@ -163,7 +163,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         ChannelFuture written = channel.writeAndFlush(part);
         if (!written.awaitUninterruptibly(PATIENCE_SECONDS, TimeUnit.SECONDS)
                 || !written.isSuccess()) {
-            throw new IOException("it does not take the answer");
+            throw new IOException("the client is not reading the response");
         }
     }
 
@@ -182,7 +182,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             try {
                 peerUser = SocketTable.userOf(remote(), (InetSocketAddress) channel.localAddress());
             } catch (IOException e) {
-                LOG.debug("the table of sockets can't be read: {}", e.toString());
+                LOG.debug("cannot read the socket table: {}", e.toString());
             }
         }
         return peerUser;

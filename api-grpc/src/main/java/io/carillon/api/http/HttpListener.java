@@ -64,7 +64,7 @@ public final class HttpListener implements AutoCloseable {
         }
         if (!bound.isSuccess() && settings.orFreePort()) {
             LOG.info(
-                    "{} is taken, so the console gets a free port; admin.http.bind chooses one",
+                    "{} is in use, so the console listens on a free port; set admin.http.bind to choose one",
                     Login.text(settings.bind()));
             bound =
                     socket.bind(new InetSocketAddress(settings.bind().getAddress(), 0))

@@ -71,7 +71,7 @@ public final class OpenApi {
                                 "version",
                                 version,
                                 "description",
-                                "The admin API of an MQTT broker. Each node answers for its whole cluster."),
+                                "The admin API of the Carillon MQTT broker. Any node serves requests for the whole cluster."),
                 "servers", List.of(object("url", "/")),
                 "security", List.of(object("token", List.of()), object("password", List.of())),
                 "paths", paths,
@@ -159,7 +159,7 @@ public final class OpenApi {
                                                 "required",
                                                 true,
                                                 "description",
-                                                "Percent-encoded; slashes may stay.",
+                                                "Percent-encoded; slashes need no encoding.",
                                                 "schema",
                                                 object("type", "string"))));
         for (FieldDescriptor field : request.getFields()) {
@@ -213,9 +213,7 @@ public final class OpenApi {
         }
         all.put(
                 "default",
-                response(
-                        "Why it failed.",
-                        object(Problem.TYPE, media(Schemas.reference("Problem")))));
+                response("The error.", object(Problem.TYPE, media(Schemas.reference("Problem")))));
         return all;
     }
 
@@ -233,9 +231,10 @@ public final class OpenApi {
         Object answer = media(schemas.of(call.getOutputType()));
         return call.isServerStreaming()
                 ? response(
-                        "Server-sent events, each with an answer as its data. The last is named end, or problem with a Problem.",
+                        "Server-sent events, each with one response as its data. The last event is named end, or"
+                                + " problem if it carries a Problem.",
                         object(Responses.EVENTS, answer))
-                : response("The answer.", object(Responses.JSON, answer));
+                : response("The response.", object(Responses.JSON, answer));
     }
 
     private static Object response(String description, Object content) {
@@ -267,7 +266,7 @@ public final class OpenApi {
                                         "type",
                                         "string",
                                         "description",
-                                        "The status of gRPC, such as NOT_FOUND."),
+                                        "The gRPC status, such as NOT_FOUND."),
                         "facts",
                                 object(
                                         "type",

@@ -75,8 +75,7 @@ final class Problem extends Exception {
     }
 
     static Problem malformed(@Nullable String cause) {
-        return invalid(
-                "this is no request of HTTP/1.1: " + cause + "; gRPC is served at admin.bind");
+        return invalid("not a valid HTTP/1.1 request: " + cause + "; gRPC is served at admin.bind");
     }
 
     static Problem tooLarge(int max) {

@@ -59,9 +59,9 @@ final class PublishParameters {
             throws Problem {
         if (!HEADERS.containsKey(name)) {
             throw Problem.invalid(
-                    "there is no parameter '"
+                    "unknown parameter '"
                             + name
-                            + "'; there are "
+                            + "'; use one of "
                             + String.join(", ", HEADERS.keySet()));
         }
         if (!name.equals(PROPERTY)) {

@@ -94,7 +94,8 @@ final class Requests {
     private static String withoutWildcards(String topic) throws Problem {
         if (topic.contains("+") || topic.contains("#")) {
             throw Problem.invalid(
-                    "a topic has no + or #; filters are taken by GET /api/v1/retained?filter= and MessageService/PurgeRetained");
+                    "a topic cannot contain + or #; for filters use GET /api/v1/retained?filter= or"
+                            + " MessageService/PurgeRetained");
         }
         return topic;
     }
@@ -144,7 +145,7 @@ final class Requests {
                 return field;
             }
         }
-        throw Problem.invalid("there is no parameter '" + name + "'; " + known(request));
+        throw Problem.invalid("unknown parameter '" + name + "'; " + known(request));
     }
 
     /** Sets a field from a parameter; a duration may be a number of seconds. */

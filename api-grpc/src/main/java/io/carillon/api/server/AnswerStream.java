@@ -35,7 +35,7 @@ public final class AnswerStream<T> {
         try {
             while (!closed && !call.isReady()) {
                 if (call.isCancelled()) {
-                    throw new InterruptedException("the caller is gone");
+                    throw new InterruptedException("the caller disconnected");
                 }
                 ready.await();
             }

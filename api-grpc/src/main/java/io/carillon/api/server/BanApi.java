@@ -50,7 +50,7 @@ final class BanApi extends BanServiceImplBase {
     /** Has all nodes take it up, and returns those that do not answer. */
     private Set<String> tell(Ban ban, boolean lift) throws Refused {
         if (ban.getKind() == Ban.Kind.KIND_UNSPECIFIED || ban.getValue().isEmpty()) {
-            throw new Refused(Code.INVALID_ARGUMENT, "kind and value say whom it is about");
+            throw new Refused(Code.INVALID_ARGUMENT, "kind and value are required");
         }
         TakeBan question =
                 TakeBan.newBuilder()

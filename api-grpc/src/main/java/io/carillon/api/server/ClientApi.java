@@ -29,7 +29,7 @@ import java.util.List;
 final class ClientApi extends ClientServiceImplBase {
     private static final String ALL = "*";
     private static final int REASON_MAX = 1_000;
-    private static final String REASON = "an operator ended the connection";
+    private static final String REASON = "disconnected by an operator";
 
     private final NodeFanOut nodes;
 
@@ -75,16 +75,14 @@ final class ClientApi extends ClientServiceImplBase {
                     Code.UNAVAILABLE,
                     "client "
                             + clientId
-                            + " has no durable session, and may be connected to a node that is"
-                            + " missing: "
+                            + " has no durable session, and may be connected to an unreachable node: "
                             + missing.getMessage());
         }
         throw new Refused(
                 Code.NOT_FOUND,
                 "client "
                         + clientId
-                        + " is not connected and has no durable session; see who is there:"
-                        + " carillonctl client list");
+                        + " is not connected and has no durable session; see carillonctl client list");
     }
 
     @Override
@@ -109,7 +107,7 @@ final class ClientApi extends ClientServiceImplBase {
         if (given.length() > REASON_MAX || given.indexOf('\0') >= 0) {
             throw new Refused(
                     Code.INVALID_ARGUMENT,
-                    "reason has at most " + REASON_MAX + " characters, and no U+0000");
+                    "reason must have at most " + REASON_MAX + " characters and no U+0000");
         }
         return given.isEmpty() ? REASON : given;
     }
@@ -166,10 +164,10 @@ final class ClientApi extends ClientServiceImplBase {
     private static Refused nobodyLeads(String clientId) {
         return new Refused(
                 Code.UNAVAILABLE,
-                "no node leads the shard of client "
+                "the shard of client "
                         + clientId
-                        + " now; that takes seconds if most nodes are up: try again, and look at"
-                        + " GetCluster if it lasts");
+                        + " has no leader; an election takes seconds if the cluster has quorum. Try again, and check"
+                        + " carillonctl cluster status if this persists");
     }
 
     private static String checked(String clientId) throws Refused {

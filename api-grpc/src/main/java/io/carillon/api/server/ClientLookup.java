@@ -40,7 +40,7 @@ record ClientLookup(NodeFanOut.Said said) {
         ClientLookup lookup = of(nodes, clientIds, subscriptions);
         if (lookup.lacksOnlyALeader()) {
             throw new Refused(
-                    Code.UNAVAILABLE, "a shard lost its leader while the page was made; try again");
+                    Code.UNAVAILABLE, "a shard lost its leader during the request; try again");
         }
         return lookup;
     }

@@ -90,6 +90,6 @@ final class ClusterView {
                                         Code.NOT_FOUND,
                                         "there is no shard "
                                                 + number
-                                                + "; they are counted from 0"));
+                                                + "; shards are numbered from 0"));
     }
 }

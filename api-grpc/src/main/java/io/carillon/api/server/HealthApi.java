@@ -37,7 +37,8 @@ final class HealthApi extends HealthImplBase {
                 () -> {
                     ServingStatus status = status(request.getService());
                     if (status == ServingStatus.SERVICE_UNKNOWN) {
-                        throw new Refused(Code.NOT_FOUND, "the services are ready and live");
+                        throw new Refused(
+                                Code.NOT_FOUND, "unknown health service; use ready or live");
                     }
                     return response(status);
                 });

@@ -35,9 +35,9 @@ final class ImportApi extends ImportServiceImplBase {
         if (request.getSessionsCount() + request.getRetainedCount() > ITEMS_MAX) {
             throw new Refused(
                     Code.INVALID_ARGUMENT,
-                    "a call takes at most "
+                    "a call accepts at most "
                             + ITEMS_MAX
-                            + " sessions and retained messages; make several");
+                            + " sessions and retained messages; split the request");
         }
         NodeFanOut.Said said =
                 nodes.ask(NodeQuestion.newBuilder().setImportState(request).build()).understood();
@@ -70,7 +70,7 @@ final class ImportApi extends ImportServiceImplBase {
                 said.refusals().entrySet().stream()
                         .map(each -> each.getKey() + ": " + each.getValue().getMessage())
                         .findFirst()
-                        .orElse("no node leads its shard now");
+                        .orElse("its shard has no leader");
         return ImportResult.newBuilder().setOutcome(Outcome.REFUSED).setReason(reason).build();
     }
 }

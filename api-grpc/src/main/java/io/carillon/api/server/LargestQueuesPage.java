@@ -47,7 +47,7 @@ final class LargestQueuesPage {
         int shards = 1;
         for (int shard = 0; shard < shards; shard++) {
             if (Context.current().isCancelled()) {
-                throw new Refused(Code.CANCELLED, "the call was ended");
+                throw new Refused(Code.CANCELLED, "the call was cancelled");
             }
             try {
                 LargestQueues found = ask(shard);
@@ -77,10 +77,9 @@ final class LargestQueuesPage {
                         question,
                         new Refused(
                                 Code.UNAVAILABLE,
-                                "no node leads shard "
+                                "shard "
                                         + shard
-                                        + " now; that takes seconds if most nodes are up: try"
-                                        + " again"))
+                                        + " has no leader; an election takes seconds if the cluster has quorum. Try again"))
                 .getLargestQueues();
     }
 

@@ -57,7 +57,8 @@ final class MergedPage<T> {
     private static int size(String field, int asked) throws Refused {
         if (asked < 0 || asked > SIZE_MAX) {
             throw new Refused(
-                    Code.INVALID_ARGUMENT, field + " is 1 to 1,000, or 0 for 100; not " + asked);
+                    Code.INVALID_ARGUMENT,
+                    field + " must be 1 to 1,000, or 0 for 100; not " + asked);
         }
         return asked == 0 ? SIZE_STANDARD : asked;
     }

@@ -67,10 +67,10 @@ final class MessageExplanation {
                 publisher
                         + " is not connected"
                         + paths.whyGone(publisher)
-                        + ": whether it may publish to "
+                        + ", so its permission to publish to "
                         + asked.getTopic()
-                        + " shows when it is",
-                "Connect it and ask again");
+                        + " cannot be checked",
+                "Connect the publisher and try again");
     }
 
     private void nobodyHasASession() {
@@ -79,26 +79,23 @@ final class MessageExplanation {
             add(
                     "connection",
                     Outcome.UNKNOWN,
-                    "no node in reach leads the shard that would have the session of " + client,
+                    "no reachable node leads the shard for the session of " + client,
                     "Wait for a leader: carillonctl shard list");
         } else if (!paths.silent().isEmpty()) {
             add(
                     "connection",
                     Outcome.UNKNOWN,
                     client
-                            + " is not connected to the nodes in reach, and "
-                            + String.join(", ", paths.silent().keySet())
-                            + " may have it",
-                    "See why that node does not answer: carillonctl node list");
+                            + " is not connected to any reachable node, but may be connected to "
+                            + String.join(", ", paths.silent().keySet()),
+                    "Check why that node is unreachable: carillonctl node list");
         } else {
             add(
                     "connection",
                     Outcome.STOPS,
-                    client
-                            + " is not connected and has no session that waits for it"
-                            + paths.whyGone(client),
-                    "Check the client id, connect the client, or have it connect with a session"
-                            + " expiry so that messages wait");
+                    client + " is not connected and has no durable session" + paths.whyGone(client),
+                    "Check the client ID and connect the client. To queue messages while it is offline, connect"
+                            + " with a Session Expiry Interval");
         }
     }
 
@@ -112,9 +109,9 @@ final class MessageExplanation {
                                         "authorization",
                                         Outcome.STOPS,
                                         decision.getClientId()
-                                                + " asked for "
+                                                + " tried to subscribe to "
                                                 + decision.getTopic()
-                                                + " and was refused",
+                                                + " and was rejected",
                                         "See the reason code in its SUBACK, and the log of "
                                                 + decision.getNode()));
     }

@@ -159,12 +159,12 @@ public final class NodeFanOut {
             answers.put(node, answer.get());
         } catch (ExecutionException e) {
             if (!(e.getCause() instanceof Refused refused)) {
-                throw new IllegalStateException("node " + node + " can't be asked", e.getCause());
+                throw new IllegalStateException("node " + node + " is unreachable", e.getCause());
             }
             refusals.put(node, refused);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while nodes were asked", e);
+            throw new IllegalStateException("interrupted while waiting for other nodes", e);
         }
     }
 }

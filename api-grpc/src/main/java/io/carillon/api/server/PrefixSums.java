@@ -27,8 +27,7 @@ final class PrefixSums {
         if (sums.size() > PREFIXES_MAX) {
             throw new Refused(
                     Code.RESOURCE_EXHAUSTED,
-                    "there are more than 100,000 prefixes; ask for fewer levels, or with a filter"
-                            + " that matches less");
+                    "there are more than 100,000 prefixes; use fewer levels or a narrower filter");
         }
     }
 

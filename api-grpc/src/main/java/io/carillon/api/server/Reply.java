@@ -82,7 +82,7 @@ public final class Reply {
         } catch (Refused e) {
             stream.fail(Statuses.of(e));
         } catch (InterruptedException e) {
-            stream.fail(Statuses.of(new Refused(Code.CANCELLED, "the call was ended")));
+            stream.fail(Statuses.of(new Refused(Code.CANCELLED, "the call was cancelled")));
         } catch (RuntimeException | Error e) {
             stream.fail(Statuses.of(e));
         }

@@ -31,7 +31,7 @@ record RetainedScan(NodeFanOut nodes, String filter, int levels, boolean purge, 
             String after = "";
             do {
                 if (Context.current().isCancelled()) {
-                    throw new Refused(Code.CANCELLED, "the call was ended");
+                    throw new Refused(Code.CANCELLED, "the call was cancelled");
                 }
                 RetainedSlice slice = read(shard, after);
                 after = slice.getAfter();
@@ -55,10 +55,10 @@ record RetainedScan(NodeFanOut nodes, String filter, int levels, boolean purge, 
                         NodeQuestion.newBuilder().setReadRetained(question).build(),
                         new Refused(
                                 Code.UNAVAILABLE,
-                                "no node leads shard "
+                                "shard "
                                         + shard
-                                        + " now; that takes seconds if most nodes are up: try"
-                                        + " again, and look at GetCluster if it lasts"))
+                                        + " has no leader; an election takes seconds if the cluster has quorum. Try again, and check"
+                                        + " carillonctl cluster status if this persists"))
                 .getRetainedSlice();
     }
 }

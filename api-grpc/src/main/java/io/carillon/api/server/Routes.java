@@ -39,18 +39,17 @@ record Routes(NodePaths paths, String home) {
         Step.Builder step = Step.newBuilder().setCheck("route").setNode(from);
         if (!knows(paths.pathAt(from), session)) {
             return step.setOutcome(Outcome.STOPS)
-                    .setText(from + " does not know that somebody at " + to + " wants that topic")
+                    .setText(from + " has no route to " + to + " for this topic")
                     .setNextStep(
-                            "Ask again: nodes tell each other within seconds; if it stays so, see"
-                                    + " the log of "
+                            "Try again: routes propagate within seconds. If this persists, check the log of "
                                     + from)
                     .build();
         }
         return step.setOutcome(Outcome.PASSES)
                 .setText(
                         from.equals(home)
-                                ? "messages that are published at " + from + " are there already"
-                                : from + " sends messages of that topic to " + to)
+                                ? "messages published on " + from + " are delivered locally"
+                                : from + " routes messages on this topic to " + to)
                 .build();
     }
 
@@ -65,8 +64,8 @@ record Routes(NodePaths paths, String home) {
                 .setCheck("route")
                 .setOutcome(Outcome.UNKNOWN)
                 .setNode(node)
-                .setText("messages that are published at " + node + " may not come: " + reason)
-                .setNextStep("See why that node is not in reach: carillonctl node list")
+                .setText("messages published on " + node + " may not arrive: " + reason)
+                .setNextStep("Check why that node is unreachable: carillonctl node list")
                 .build();
     }
 }

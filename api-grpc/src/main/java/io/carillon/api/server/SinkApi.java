@@ -123,7 +123,7 @@ final class SinkApi extends SinkServiceImplBase {
         Sink sink = sinks.get(name);
         if (sink == null) {
             throw new Refused(
-                    Code.NOT_FOUND, "there is no sink " + name + "; there are " + sinks.keySet());
+                    Code.NOT_FOUND, "unknown sink " + name + "; known sinks: " + sinks.keySet());
         }
         return sink;
     }
@@ -137,7 +137,7 @@ final class SinkApi extends SinkServiceImplBase {
         if (told < parallel(sink)) {
             throw new Refused(
                     Code.UNAVAILABLE,
-                    "only %d of the sink's %d queues have a leader that answers; try again"
+                    "only %d of the sink's %d queues have a reachable leader; try again"
                             .formatted(told, parallel(sink)));
         }
     }

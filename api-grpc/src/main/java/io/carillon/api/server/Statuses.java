@@ -37,7 +37,7 @@ final class Statuses {
         if (error instanceof StatusRuntimeException status) {
             return status;
         }
-        LOG.error("a call of the admin API failed", error);
-        return of(new Refused(Code.INTERNAL, "an error, which the node's log describes: " + error));
+        LOG.error("an admin API call failed", error);
+        return of(new Refused(Code.INTERNAL, "internal error; see the node's log: " + error));
     }
 }

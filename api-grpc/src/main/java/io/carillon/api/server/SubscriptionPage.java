@@ -39,7 +39,7 @@ record SubscriptionPage(
             if (end < 0) {
                 throw new Refused(
                         Code.INVALID_ARGUMENT,
-                        "page_token is not one of this call: begin without it");
+                        "page_token is invalid for this call: start without it");
             }
             wanted.setAfterFilter(token.substring(0, end))
                     .setAfterClientId(token.substring(end + 1));

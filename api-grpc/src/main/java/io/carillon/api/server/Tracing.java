@@ -66,14 +66,14 @@ final class Tracing {
         try {
             var first = nodes.ask(node, question(0)).getTraced();
             missing.remove(node);
-            stream.send(event(node, "is traced from here on"));
+            stream.send(event(node, "tracing started"));
             send(first);
             while (true) {
                 send(nodes.ask(node, question(WAIT_MILLIS)).getTraced());
             }
         } catch (Refused e) {
             if (missing.add(node)) {
-                var _ = stream.offer(event(node, "nothing is seen of it: " + e.getMessage()));
+                var _ = stream.offer(event(node, "cannot be traced: " + e.getMessage()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the caller is gone

@@ -29,9 +29,7 @@ record Watch(ClusterView view) {
             if (node.getState() != Node.State.DRAINED) {
                 throw new Refused(
                         Code.ABORTED,
-                        "node "
-                                + name
-                                + " is not drained any more: it was resumed or started anew");
+                        "node " + name + " is no longer draining: it was resumed or restarted");
             }
             if (node.getShardsLed() == 0 && node.getConnections() == 0) {
                 return;

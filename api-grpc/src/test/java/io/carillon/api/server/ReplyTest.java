@@ -114,7 +114,7 @@ final class ReplyTest {
     @Test
     void errorsAreStandardOnes() {
         assertEquals("INVALID_ARGUMENT: a topic is needed", explain(""));
-        assertTrue(explain("t").startsWith("INTERNAL: an error, which the node's log describes"));
+        assertTrue(explain("t").startsWith("INTERNAL: internal error; see the node's log"));
     }
 
     @Test

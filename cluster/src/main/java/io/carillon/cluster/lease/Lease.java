@@ -177,7 +177,7 @@ public final class Lease implements HeartbeatPayload, Executor {
         if (!resumed && !given && untilMillis(relied.millis()) > nowMillis()) {
             before.run();
             resumed = true;
-            LOG.info("all nodes in reach know of this one");
+            LOG.info("lease acquired: all reachable nodes have acknowledged this node");
             settle();
         }
     }
@@ -349,7 +349,8 @@ public final class Lease implements HeartbeatPayload, Executor {
     private void end() {
         resumed = false;
         deadlineMillis = ENDED;
-        LOG.warn("other nodes may have given this one up; it waits until all know of it");
+        LOG.warn(
+                "lease lost: other nodes may consider this node down; waiting for all of them to acknowledge it");
         standing.lapsed();
     }
 

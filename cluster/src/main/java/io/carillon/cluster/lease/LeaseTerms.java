@@ -21,14 +21,13 @@ public record LeaseTerms(long millis, long answerMillis, long marginMillis) {
     public LeaseTerms {
         if (marginMillis < 1 || answerMillis < 2 * marginMillis || millis < answerMillis) {
             throw new IllegalArgumentException(
-                    "a term of "
+                    "invalid lease: term "
                             + millis
-                            + " ms, "
+                            + " ms, response time "
                             + answerMillis
-                            + " ms of it for answers, with a margin of "
+                            + " ms, margin "
                             + marginMillis
-                            + " ms; the first has to be the longest, the last at least 1 and at"
-                            + " most half of the second");
+                            + " ms; the term must be the longest, and the margin between 1 ms and half of the response time");
         }
     }
 

@@ -105,12 +105,12 @@ public final class PeerLink {
         check(body);
         Call call = calls.begin();
         if (call == null) {
-            return calls.failed(CallFailed.Reason.BUSY, "too many calls wait for their answer");
+            return calls.failed(CallFailed.Reason.BUSY, "too many requests are in flight");
         }
         if (!outbox.offerLossy(new Outgoing.Question(kind, body, call))) {
             calls.abandon();
             return outbox.isUp()
-                    ? calls.failed(CallFailed.Reason.BUSY, "too much waits to be sent")
+                    ? calls.failed(CallFailed.Reason.BUSY, "the send queue is full")
                     : calls.failed(CallFailed.Reason.DOWN, "it is not connected");
         }
         context.post(() -> sender.asked(call, timeoutMillis));
@@ -146,9 +146,8 @@ public final class PeerLink {
             throw new IllegalArgumentException(
                     "a body of "
                             + body.length
-                            + " bytes; at most "
-                            + context.settings().bodyBytesMax()
-                            + " go to a peer");
+                            + " bytes exceeds the peer limit of "
+                            + context.settings().bodyBytesMax());
         }
     }
 }

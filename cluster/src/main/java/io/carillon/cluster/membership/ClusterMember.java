@@ -156,10 +156,7 @@ public final class ClusterMember {
             return HazelcastLauncher.member(config);
         } catch (UnknownHostException e) {
             throw new JoinFailed(
-                    "cluster.bind "
-                            + settings.bind()
-                            + ": there is no such host as "
-                            + e.getMessage(),
+                    "cluster.bind " + settings.bind() + ": cannot resolve host " + e.getMessage(),
                     e);
         } catch (RuntimeException e) {
             throw new JoinFailed(
@@ -167,8 +164,8 @@ public final class ClusterMember {
                             + settings.bind()
                             + ": "
                             + e.getMessage()
-                            + "; if the lines above give no other reason, see that the address is"
-                            + " one of this host and the port is free",
+                            + "; see the preceding log lines, and check that the address belongs to this host and the port"
+                            + " is free",
                     e);
         }
     }
@@ -189,12 +186,13 @@ public final class ClusterMember {
         switch (event.getState()) {
             case MERGED -> loop.offer(this::healed);
             case SHUTDOWN -> loop.offer(this::stopped);
-            default -> LOG.debug("the member is {}", event.getState());
+            default -> LOG.debug("membership state: {}", event.getState());
         }
     }
 
     private void healed() {
-        LOG.info("this node has joined those that it was apart from; it tells them all it has");
+        LOG.info(
+                "rejoined the cluster after a network partition; republishing this node's shared state");
         refresh();
         maps.forEach(Shared::healed);
     }
@@ -202,8 +200,7 @@ public final class ClusterMember {
     private void stopped() {
         if (!leaving) {
             members.expel(
-                    "its cluster member has stopped by itself, the lines above say why; restart the"
-                            + " node");
+                    "its membership service stopped unexpectedly; see the preceding log lines and restart the node");
         }
     }
 
@@ -233,7 +230,7 @@ public final class ClusterMember {
                 cards.add(MemberCard.of(member.getAttributes()));
             } catch (IllegalArgumentException e) {
                 LOG.warn(
-                        "the member at {} is ignored, it is no node of this release: {}",
+                        "ignoring the member at {}, which is not a compatible Carillon node: {}",
                         member.getAddress(),
                         e.getMessage());
             }

@@ -41,7 +41,7 @@ public final class CommonSettings {
                         .toList();
         now.stream()
                 .filter(each -> !differences.contains(each))
-                .forEach(each -> LOG.warn("{}: give all nodes the same", each));
+                .forEach(each -> LOG.warn("{}: use the same value on all nodes", each));
         differences = now;
     }
 

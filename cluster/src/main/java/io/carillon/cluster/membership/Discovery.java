@@ -86,7 +86,7 @@ public sealed interface Discovery {
 
     private static void named(String what, String value) {
         if (value.isBlank()) {
-            throw new IllegalArgumentException("the " + what + " to find other nodes by is empty");
+            throw new IllegalArgumentException("the " + what + " for node discovery is empty");
         }
     }
 }

@@ -56,11 +56,12 @@ record Greeting(String cluster, NodeId node, HostPort member) {
     static Greeting read(InputStream from) throws IOException {
         DataInputStream in = new DataInputStream(from);
         if (in.readInt() != MAGIC) {
-            throw new StreamCorruptedException("it does not greet as a node of Carillon does");
+            throw new StreamCorruptedException("it did not send a Carillon handshake");
         }
         int length = in.readUnsignedShort();
         if (length > BYTES_MAX) {
-            throw new StreamCorruptedException("its greeting has " + length + " bytes");
+            throw new StreamCorruptedException(
+                    "its handshake has an invalid length of " + length + " bytes");
         }
         byte[] bytes = new byte[length];
         in.readFully(bytes);
@@ -70,7 +71,7 @@ record Greeting(String cluster, NodeId node, HostPort member) {
                     field.readUTF(), new NodeId(field.readUTF()), HostPort.parse(field.readUTF()));
         } catch (IOException | IllegalArgumentException e) {
             throw (IOException)
-                    new StreamCorruptedException("its greeting is garbled").initCause(e);
+                    new StreamCorruptedException("its handshake is malformed").initCause(e);
         }
     }
 }

@@ -136,7 +136,7 @@ final class HazelcastPart implements PartStore {
 
     private static void log(@Nullable Object done, @Nullable Throwable failure) {
         if (failure != null) {
-            LOG.warn("a shared map could not be asked: {}", failure.toString());
+            LOG.warn("a shared map query failed: {}", failure.toString());
         }
     }
 

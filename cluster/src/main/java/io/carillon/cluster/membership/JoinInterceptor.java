@@ -52,8 +52,8 @@ final class JoinInterceptor implements MemberSocketInterceptor {
             socket.setSoTimeout(timeoutMillis);
         } catch (StreamCorruptedException e) {
             say(
-                    ("what connects from %s to this node's cluster.bind %s is refused: %s; let only"
-                                    + " nodes know that address")
+                    ("rejected a connection from %s to cluster.bind %s: %s;"
+                                    + " restrict that port to cluster nodes")
                             .formatted(remote, own.member(), e.getMessage()));
             throw e;
         }
@@ -64,9 +64,8 @@ final class JoinInterceptor implements MemberSocketInterceptor {
             return;
         }
         say(
-                ("node %s at %s belongs to the cluster '%s' and is refused, this node %s at %s"
-                                + " belongs to '%s': give both the same cluster.name, or take the"
-                                + " address of one out of the cluster.seeds of the other")
+                ("rejected node %s at %s: it belongs to the cluster '%s', but this node %s at %s belongs to"
+                                + " '%s'; give both the same cluster.name, or remove them from each other's cluster.seeds")
                         .formatted(
                                 other.node(),
                                 other.member(),
@@ -74,7 +73,7 @@ final class JoinInterceptor implements MemberSocketInterceptor {
                                 own.node(),
                                 own.member(),
                                 own.cluster()));
-        throw new IOException("it is of the cluster '" + other.cluster() + "'");
+        throw new IOException("it belongs to the cluster '" + other.cluster() + "'");
     }
 
     private void say(String text) {

@@ -52,7 +52,7 @@ public final class LookupMap extends Shared {
         loop.assertInside();
         if (stopped || !members.hasMajority()) {
             return CompletableFuture.failedStage(
-                    new IllegalStateException("no majority of the cluster is in reach"));
+                    new IllegalStateException("the cluster has no quorum"));
         }
         PartStore own = stores.of(members.self());
         return emptied(own).thenCompose(_ -> own.write(put, removed));

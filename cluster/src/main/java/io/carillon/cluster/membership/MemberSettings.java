@@ -31,14 +31,15 @@ public record MemberSettings(
 
     public MemberSettings {
         if (cluster.isBlank()) {
-            throw new IllegalArgumentException("cluster.name is empty; all nodes of it share one");
+            throw new IllegalArgumentException(
+                    "cluster.name is empty; set the same name on all nodes");
         }
         if (isWildcard(bind) && publicAddress == null) {
             throw new IllegalArgumentException(
                     "cluster.bind "
                             + bind
-                            + " is every address of this host, and the other nodes have to be told"
-                            + " one: bind that one, or set a public address");
+                            + " is a wildcard address, which cannot be advertised to other nodes: bind a specific address,"
+                            + " or set a public address");
         }
     }
 

@@ -32,9 +32,8 @@ final class MissingNodes {
         }
         if (members.present().size() < members.size()) {
             LOG.warn(
-                    "{} of {} nodes of cluster '{}' are there: {}; the others are looked for by {}."
-                            + " A node that runs and does not come can't be reached there, or has"
-                            + " another cluster.name",
+                    "{} of {} nodes of cluster '{}' have joined: {}; discovering the others by {}. If a running"
+                            + " node does not join, check its network connectivity and cluster.name",
                     members.present().size(),
                     members.size(),
                     settings.cluster(),

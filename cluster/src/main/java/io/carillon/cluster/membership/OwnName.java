@@ -38,17 +38,14 @@ record OwnName(Lookup lookup, long pauseMillis, int lookupsMax) {
             } catch (UnknownHostException e) {
                 if (lookups >= lookupsMax) {
                     throw new JoinFailed(
-                            "the other nodes are to find this one at "
+                            "cannot resolve this node's advertised address "
                                     + address
-                                    + ", and there is no such host: correct cluster.publicAddress"
-                                    + " (or cluster.bind, without one), or have the name service"
-                                    + " know it",
+                                    + ": correct cluster.publicAddress (or cluster.bind if that is unset), or add the name to DNS",
                             e);
                 }
                 if (lookups == 1) {
                     LOG.warn(
-                            "this node is to be found at {}, and there is no such host yet: it is"
-                                    + " looked up again for {} s",
+                            "cannot resolve this node's advertised address {} yet; retrying for {} s",
                             address,
                             pauseMillis * lookupsMax / 1_000);
                 }
@@ -63,7 +60,7 @@ record OwnName(Lookup lookup, long pauseMillis, int lookupsMax) {
             new CountDownLatch(1).await(pauseMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new JoinFailed("interrupted while its own name was looked up", e);
+            throw new JoinFailed("interrupted while resolving this node's address", e);
         }
     }
 }

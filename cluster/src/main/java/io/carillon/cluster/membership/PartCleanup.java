@@ -69,7 +69,7 @@ final class PartCleanup {
                     && members.isOldest()
                     && members.hasMajority()) {
                 LOG.info(
-                        "node {} has been away for {} s: what it had in map {} is removed",
+                        "node {} has been down for {} s; removing its entries from map {}",
                         owner,
                         goneMillis / 1_000,
                         map);
@@ -82,7 +82,7 @@ final class PartCleanup {
     private void log(NodeId owner, @Nullable Throwable failure) {
         if (failure != null) {
             LOG.warn(
-                    "what node {} had in map {} could not be removed, which is tried again: {}",
+                    "cannot remove the entries of node {} from map {}, retrying: {}",
                     owner,
                     map,
                     failure.toString());

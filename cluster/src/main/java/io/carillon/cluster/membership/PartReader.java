@@ -93,7 +93,7 @@ final class PartReader {
 
     private void listening(@Nullable Runnable end, @Nullable Throwable failure) {
         if (end == null) {
-            retry("listened to", failure, this::start);
+            retry("watched", failure, this::start);
             return;
         }
         if (stopped) {
@@ -168,7 +168,11 @@ final class PartReader {
 
     private void retry(String what, @Nullable Throwable failure, Runnable again) {
         if (!stopped) {
-            LOG.info("the part of {} could not be {}; trying again: {}", owner, what, failure + "");
+            LOG.info(
+                    "the shared map entries of {} could not be {}, retrying: {}",
+                    owner,
+                    what,
+                    failure + "");
             loop.schedule(
                     RETRY_MILLIS,
                     () -> {

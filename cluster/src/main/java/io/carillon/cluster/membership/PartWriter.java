@@ -181,7 +181,7 @@ final class PartWriter {
         }
         if (retryMillis == RETRY_MILLIS_WARN) {
             LOG.warn(
-                    "{} entries of map {} were not written and are tried again: {}",
+                    "cannot write {} entries to map {}, retrying: {}",
                     batch.size(),
                     name,
                     failure.toString());
@@ -235,7 +235,7 @@ final class PartWriter {
         sweeping = false;
         if (failure != null) {
             failures++;
-            LOG.info("map {} could not be read and is tried again: {}", name, failure.toString());
+            LOG.info("cannot read map {}, retrying: {}", name, failure.toString());
             sweepDue = true;
             loop.schedule(RETRY_MILLIS_MAX, this::round);
             return;

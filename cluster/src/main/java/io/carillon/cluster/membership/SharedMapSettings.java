@@ -29,8 +29,7 @@ public record SharedMapSettings(
                 || eventsMax < 1
                 || goneMillis < 1) {
             throw new IllegalArgumentException(
-                    "bounds of a shared map have to be positive, and more may wait than one batch"
-                            + " takes");
+                    "shared map limits must be positive, and the queue must be larger than one batch");
         }
     }
 }

@@ -76,8 +76,8 @@ final class StuckMigrations {
     /** Hazelcast's own merge forgets all about the partitions, except the permit. Blocks. */
     private void rejoin() {
         LOG.warn(
-                "Hazelcast is stuck in moving a partition of the shared maps; this node leaves the"
-                        + " cluster and joins it again");
+                "a Hazelcast partition migration is stuck; this node is leaving and rejoining the cluster to"
+                        + " recover");
         try {
             node.hazelcastInstance.getLifecycleService().runUnderLifecycleLock(this::merge);
         } finally {

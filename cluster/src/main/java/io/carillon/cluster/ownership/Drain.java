@@ -127,12 +127,12 @@ public final class Drain {
     private void tryToHandOver(Ownership shard) {
         NodeId to = follower(shard);
         if (to == null) {
-            reasons.put(shard.shard(), "none of its other voters is in sync and fit to lead");
+            reasons.put(shard.shard(), "no other replica is in sync and eligible to lead");
             return;
         }
         Transfer transfer = new Transfer(shard.shard(), shard.epoch(), self, to);
         running.put(shard.shard(), transfer);
-        reasons.put(shard.shard(), "the transfer to " + to + " had not ended");
+        reasons.put(shard.shard(), "the transfer to " + to + " had not completed");
         transfers
                 .begin(transfer)
                 .whenComplete((ok, failure) -> loop.execute(() -> ended(transfer, failure)));
@@ -194,7 +194,7 @@ public final class Drain {
         SortedMap<ShardId, String> left = new TreeMap<>(Comparator.comparingInt(ShardId::number));
         for (Ownership each : led) {
             String reason = reasons.get(each.shard());
-            left.put(each.shard(), reason == null ? "its turn had not come" : reason);
+            left.put(each.shard(), reason == null ? "its transfer had not started" : reason);
         }
         return new DrainReport(List.copyOf(moved), left, clock.millis() - startMillis);
     }

@@ -13,7 +13,7 @@ public record DrainSettings(long millisMax, int parallelMax, long retryMillis) {
     public DrainSettings {
         if (millisMax < 0 || parallelMax < 1 || retryMillis < 1) {
             throw new IllegalArgumentException(
-                    "a drain needs time, a transfer at a time at least, and pauses");
+                    "drain timeout, concurrency and retry delay must be positive");
         }
     }
 }

@@ -92,7 +92,10 @@ public final class LeaderBalanceLoop {
         running = false;
         balance.ended(transfer, clock.millis());
         if (failure == null) {
-            LOG.info("{} is led by {} now, for the load of all", transfer.shard(), transfer.to());
+            LOG.info(
+                    "{}: transferred leadership to {} to balance load",
+                    transfer.shard(),
+                    transfer.to());
         } else {
             LOG.warn("{} stays: {}", transfer.shard(), failure.toString());
         }

@@ -106,7 +106,7 @@ public final class LeadershipAnnouncer {
         try {
             leaders.learn(heard);
         } catch (IllegalArgumentException e) {
-            LOG.warn("not of this cluster: {}", e.getMessage());
+            LOG.warn("ignoring an invalid leadership announcement: {}", e.getMessage());
         }
     }
 }

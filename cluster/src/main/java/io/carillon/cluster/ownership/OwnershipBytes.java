@@ -58,7 +58,10 @@ public final class OwnershipBytes {
             int version = in.readByte();
             if (version != VERSION) {
                 throw new IllegalArgumentException(
-                        "an ownership of version " + version + "; this release reads " + VERSION);
+                        "ownership record has version "
+                                + version
+                                + "; this release reads "
+                                + VERSION);
             }
             ShardId shard = new ShardId(in.readUnsignedShort());
             Epoch epoch = new Epoch(in.readLong(), in.readInt());
@@ -67,7 +70,7 @@ public final class OwnershipBytes {
             List<Voter> voters = readVoters(in);
             return new Ownership(shard, epoch, revision, node(leader), voters, readNodes(in));
         } catch (IOException e) {
-            throw new IllegalArgumentException("an ownership that ends early", e);
+            throw new IllegalArgumentException("truncated ownership record", e);
         }
     }
 

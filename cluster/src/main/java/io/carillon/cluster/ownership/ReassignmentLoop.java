@@ -123,7 +123,7 @@ public final class ReassignmentLoop {
 
     private void begin(Reassignment move) {
         LOG.info(
-                "{} gets {} in place of {}: {}",
+                "{}: reassigning replicas, adding {} and removing {}: {}",
                 move.shard(),
                 without(move.to(), move.from()),
                 without(move.from(), move.to()),
@@ -135,10 +135,7 @@ public final class ReassignmentLoop {
                 .whenComplete((ok, failure) -> loop.execute(() -> ended(attempt, failure)));
         loop.schedule(
                 MOVE_MILLIS_MAX,
-                () ->
-                        ended(
-                                attempt,
-                                new IllegalStateException("nothing was heard of it for long")));
+                () -> ended(attempt, new IllegalStateException("the reassignment timed out")));
     }
 
     private void ended(Attempt attempt, @Nullable Throwable failure) {
@@ -151,7 +148,7 @@ public final class ReassignmentLoop {
                 move.shard(), clock.millis() + (failure == null ? LOOK_MILLIS : REST_MILLIS));
         if (failure != null) {
             LOG.info(
-                    "{} did not get other voters, it is tried again: {}",
+                    "{}: replica reassignment failed, retrying: {}",
                     move.shard(),
                     failure.getMessage());
         }
@@ -172,7 +169,7 @@ public final class ReassignmentLoop {
                                 shard.voters(),
                                 shard.voters(),
                                 0,
-                                "voters are not in sync"));
+                                "replicas are not in sync"));
             }
         }
         return moves;
@@ -194,7 +191,7 @@ public final class ReassignmentLoop {
         now.forEach(
                 (shard, reason) -> {
                     if (!reason.equals(blocked.get(shard))) {
-                        LOG.warn("{} can't get the voters that it should: {}", shard, reason);
+                        LOG.warn("{}: replica reassignment is blocked: {}", shard, reason);
                     }
                 });
         blocked = now;

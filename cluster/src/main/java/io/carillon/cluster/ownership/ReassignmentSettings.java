@@ -11,7 +11,7 @@ public record ReassignmentSettings(int replicas, int movesMax, long bytesPerSeco
     public ReassignmentSettings {
         if (replicas < 1 || movesMax < 1 || bytesPerSecond < movesMax) {
             throw new IllegalArgumentException(
-                    "new voters need a replica, a move at a time and some bandwidth at least");
+                    "replication factor, concurrent moves and bandwidth must be positive");
         }
     }
 

@@ -139,7 +139,7 @@ public final class LocalLog<R> implements ReplicatedLog<R>, AutoCloseable {
         if (uncommittedBytes.get() >= settings.uncommittedBytesMax()) {
             throw new AppendRefused(
                     AppendRefused.Reason.BUSY,
-                    uncommittedBytes + " bytes wait for the disk; try again later");
+                    uncommittedBytes + " bytes are waiting for a disk sync; try again later");
         }
         shardLog.append(record);
     }

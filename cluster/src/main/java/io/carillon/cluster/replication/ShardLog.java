@@ -124,7 +124,7 @@ final class ShardLog<R> {
         try {
             machine.committed(Math.toIntExact(records));
         } catch (RuntimeException e) {
-            String reason = shard + " has stopped: it failed over a commit: " + e;
+            String reason = shard + " has stopped: processing a commit failed: " + e;
             LOG.error("{}", reason, e);
             stop(reason);
         }
@@ -159,7 +159,7 @@ final class ShardLog<R> {
     /** The batch may hold half of the record: nothing of the turn is written any more. */
     private AppendRefused broken(R record, Throwable cause) {
         String reason = shard + " has stopped: a record could not be applied: " + cause;
-        LOG.error("{}; what this turn appended is dropped. The record: {}", reason, record, cause);
+        LOG.error("{}; discarding the current batch. Record: {}", reason, record, cause);
         leading = false;
         discard();
         loop.execute(() -> machine.fail(reason));

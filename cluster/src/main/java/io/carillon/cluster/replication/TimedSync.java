@@ -76,7 +76,9 @@ public final class TimedSync {
         syncs.add(lastNanos);
         long millis = TimeUnit.NANOSECONDS.toMillis(lastNanos);
         if (millis >= SLOW_MILLIS) {
-            LOG.warn("the disk took {} ms for a sync; acknowledgements wait for it", millis);
+            LOG.warn(
+                    "slow disk: a sync took {} ms and delayed acknowledgements; check disk latency",
+                    millis);
         }
         return true;
     }
@@ -102,7 +104,7 @@ public final class TimedSync {
         String first = store.failure();
         String reason = "the store has failed: " + (first == null ? cause.getMessage() : first);
         if (failure.compareAndSet(null, reason)) {
-            LOG.error("no shard takes records any more: {}", reason, cause);
+            LOG.error("all shards now reject writes: {}", reason, cause);
             failed.accept(reason);
         }
     }

@@ -48,10 +48,10 @@ class JoinInterceptorTest {
             Executable dialling =
                     () -> new JoinInterceptor(greeting("two", 2)).onConnect(line.dialled);
             String seen = assertThrows(IOException.class, dialling).getMessage();
-            assertEquals("it is of the cluster 'one'", seen);
+            assertEquals("it belongs to the cluster 'one'", seen);
             Throwable refused =
                     assertThrows(CompletionException.class, accepting::join).getCause().getCause();
-            assertEquals("it is of the cluster 'two'", refused.getMessage());
+            assertEquals("it belongs to the cluster 'two'", refused.getMessage());
         }
     }
 

@@ -128,7 +128,7 @@ class DrainTest {
         loop.advanceMillis(101);
         DrainReport report = done.join();
         assertEquals(4, report.left().size());
-        assertTrue(report.left().get(new ShardId(0)).contains("none of its other voters"));
+        assertTrue(report.left().get(new ShardId(0)).contains("no other replica is in sync"));
         assertTrue(report.left().get(new ShardId(5)).contains("transfer to node-3"));
         assertTrue(report.millis() < 10_200);
     }

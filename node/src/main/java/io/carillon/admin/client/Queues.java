@@ -78,7 +78,7 @@ final class Queues {
             return Long.parseUnsignedLong(token);
         } catch (NumberFormatException e) {
             throw new Refused(
-                    Code.INVALID_ARGUMENT, "page_token is not one of this call: begin without it");
+                    Code.INVALID_ARGUMENT, "page_token is invalid for this call: start without it");
         }
     }
 
@@ -123,7 +123,7 @@ final class Queues {
     }
 
     void give(String clientId, String userName) throws Refused {
-        String cause = "an operator gave the session to another user";
+        String cause = "an operator transferred the session to another user";
         if (!Await.answer(shards.adminCommit(clientId, s -> s.give(clientId, userName, cause)))) {
             throw noSession(clientId);
         }
@@ -132,8 +132,6 @@ final class Queues {
     private static Refused noSession(String clientId) {
         return new Refused(
                 Code.NOT_FOUND,
-                "client "
-                        + clientId
-                        + " has no durable session; see who has: carillonctl session list");
+                "client " + clientId + " has no durable session; see carillonctl session list");
     }
 }

@@ -24,21 +24,25 @@ public final class DecisionText {
 
     private static String text(Reason reason, String clientId) {
         return switch (reason) {
-            case QUEUE_FULL -> "dropped, as the queue of " + clientId + " was full";
-            case EXPIRED -> "expired while it waited for " + clientId;
-            case TOO_LARGE -> "dropped, as " + clientId + " takes no packets of that size";
-            case SLOW_READER -> "dropped, as " + clientId + " read too slowly";
-            case OFFLINE -> "dropped, as " + clientId + " was away and QoS 0 does not wait";
-            case NO_LEADER -> "dropped, as no node led the shard of " + clientId;
+            case QUEUE_FULL -> "dropped because the queue of " + clientId + " was full";
+            case EXPIRED -> "expired while queued for " + clientId;
+            case TOO_LARGE -> "dropped because it exceeds the Maximum Packet Size of " + clientId;
+            case SLOW_READER -> "dropped because " + clientId + " was a slow consumer";
+            case OFFLINE -> "dropped because " + clientId + " was offline and QoS 0 is not queued";
+            case NO_LEADER -> "dropped because there was no leader for the shard of " + clientId;
             case NOT_STORED ->
-                    "refused, as nothing could be stored for "
+                    "rejected because it could not be stored for "
                             + clientId
-                            + "; its publisher was told";
-            case NOT_AUTHORIZED -> "dropped, as " + clientId + " may not publish there";
-            case NOT_ALLOWED -> "dropped, as " + clientId + " may no longer get it";
+                            + "; the publisher was notified";
+            case NOT_AUTHORIZED -> "dropped because " + clientId + " may not publish to this topic";
+            case NOT_ALLOWED ->
+                    "dropped because " + clientId + " is no longer authorized to receive it";
             case POISON_TOPIC ->
-                    "skipped, as " + clientId + " kept disconnecting on a control character in it";
-            case SUBSCRIPTION_REFUSED -> clientId + " asked for it, and was refused in SUBACK";
+                    "skipped because "
+                            + clientId
+                            + " kept disconnecting on a control character in it";
+            case SUBSCRIPTION_REFUSED ->
+                    clientId + " tried to subscribe and was rejected in SUBACK";
         };
     }
 }

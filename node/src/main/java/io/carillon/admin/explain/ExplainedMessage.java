@@ -34,15 +34,15 @@ record ExplainedMessage(
         QoS qos = QoS.AT_LEAST_ONCE;
         if (request.hasQos()) {
             if (request.getQos() < 0 || request.getQos() > 2) {
-                throw invalid("QoS is 0, 1 or 2, not " + request.getQos());
+                throw invalid("QoS must be 0, 1 or 2, not " + request.getQos());
             }
             qos = QoS.of(request.getQos());
         }
         if (request.getClientId().isEmpty()) {
-            throw invalid("name the client that should get the message");
+            throw invalid("specify the client that should receive the message");
         }
         if (request.getPayloadBytes() < 0 || request.getPayloadBytes() > PAYLOAD_BYTES_MAX) {
-            throw invalid("a payload has 0 to 268,435,455 bytes");
+            throw invalid("the payload size must be 0 to 268,435,455 bytes");
         }
         Topic topic;
         try {

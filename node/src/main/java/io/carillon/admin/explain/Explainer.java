@@ -105,7 +105,7 @@ public final class Explainer {
                             + publishing.inBrackets(),
                     asked.topic().isReserved()
                             ? "Choose a topic that does not begin with $"
-                            : "See what the access rules allow user " + user(state));
+                            : "Check the ACL rules for user " + user(state));
         }
         recent(id, asked.topic(), state.decisions(), path);
     }
@@ -179,27 +179,28 @@ public final class Explainer {
                 id
                         + " is connected from "
                         + state.address()
-                        + " by listener "
+                        + " on listener "
                         + state.identity().listener()
                         + " as "
                         + user(state));
         AccessDecision receiving = state.receiving();
         if (receiving.allowed() && !receiving.by().isEmpty()) {
-            steps.passes(AUTHORIZATION, id + " may get " + asked.topic() + receiving.inBrackets());
+            steps.passes(
+                    AUTHORIZATION, id + " may receive " + asked.topic() + receiving.inBrackets());
         } else if (!receiving.allowed()) {
             steps.stops(
                     AUTHORIZATION,
-                    id + " may not get " + asked.topic() + receiving.inBrackets(),
-                    "See what the access rules allow user " + user(state));
+                    id + " may not receive " + asked.topic() + receiving.inBrackets(),
+                    "Check the ACL rules for user " + user(state));
         }
         String size = String.format("%,d bytes", state.packetBytesMax());
         if (state.fits()) {
-            steps.passes(PACKET_SIZE, id + " takes packets of up to " + size);
+            steps.passes(PACKET_SIZE, id + " accepts packets of up to " + size);
         } else {
             steps.stops(
                     PACKET_SIZE,
-                    "the message makes a larger packet than " + id + " takes, " + size,
-                    "Publish less at once, or raise the client's Maximum Packet Size");
+                    "the message exceeds the Maximum Packet Size of " + id + ", " + size,
+                    "Publish a smaller payload, or raise the client's Maximum Packet Size");
         }
     }
 
@@ -230,7 +231,8 @@ public final class Explainer {
     }
 
     private io.carillon.api.v1.Decision ending(DisconnectHistory.Ending ending) {
-        String what = ending.accepted() ? "its connection ended: " : "it was not let in: ";
+        String what =
+                ending.accepted() ? "its connection closed: " : "its connection was rejected: ";
         return io.carillon.api.v1.Decision.newBuilder()
                 .setTime(AdminViews.time(ending.atMillis()))
                 .setOutcome(ending.accepted() ? "disconnected" : "connect-refused")

@@ -27,7 +27,7 @@ record NearMiss(int likeness, String text) {
         String[] wanted = filter.levels();
         String[] given = topic.levels();
         if (topic.isReserved() && !filter.pattern().startsWith("$")) {
-            return new NearMiss(1, filter + " leaves out topics that begin with $");
+            return new NearMiss(1, filter + " excludes topics that begin with $");
         }
         int fitting = 0;
         int shorter = Math.min(wanted.length, given.length);
@@ -51,8 +51,8 @@ record NearMiss(int likeness, String text) {
                     + ", and the topic has "
                     + given.length
                     + ("+".equals(wanted[wanted.length - 1])
-                            ? "; a # in place of the last + would match all below"
-                            : "; " + filter + "/# would match all below, too");
+                            ? "; replace the last + with # to match all subtopics"
+                            : "; " + filter + "/# would also match all subtopics");
         }
         if (fitting == given.length) {
             return filter
@@ -63,7 +63,7 @@ record NearMiss(int likeness, String text) {
         }
         String hint =
                 looksLike(wanted[fitting], given[fitting])
-                        ? "; names have to be the same to the letter"
+                        ? "; topic levels must match exactly"
                         : "";
         return filter
                 + " differs at level "

@@ -12,7 +12,8 @@ import io.carillon.shard.api.SinkSession;
 /** The way of a message out of a session: through its queue and window to a client that reads. */
 final class QueueWalk {
     private static final String RAISE_QUEUE =
-            "Let it read and acknowledge, or raise mqtt.queue.maxMessages or maxBytes";
+            "Make sure that the client consumes and acknowledges messages, or raise"
+                    + " mqtt.queue.maxMessages or maxBytes";
 
     private final ExplainedMessage asked;
     private final SessionState session;
@@ -54,9 +55,7 @@ final class QueueWalk {
         if (index != sink.index()) {
             String other = SinkSession.clientId(sink.sink(), index);
             steps.stops(
-                    QUEUE,
-                    "the sink's messages of this topic are in " + other,
-                    "Ask about " + other);
+                    QUEUE, "the sink queues this topic in " + other, "Run explain for " + other);
         } else if (session.full()) {
             steps.stops(
                     QUEUE,
@@ -65,16 +64,16 @@ final class QueueWalk {
                                     client,
                                     fill(),
                                     sink.holdsBack()
-                                            ? "publishers are refused"
+                                            ? "publishes are rejected"
                                             : "the sink misses the message"),
-                    "See why the target does not follow: " + show);
+                    "Check why the target is lagging: " + show);
         } else if (isQueued() && sink.paused()) {
             steps.changes(
                     CONNECTION,
-                    "the sink is paused: the message waits",
+                    "the sink is paused: the message is queued",
                     "carillonctl sink resume " + sink.sink());
         } else if (session.obstacle() == null) {
-            steps.passes(CONNECTION, "the sink passes it on as its target takes it; see " + show);
+            steps.passes(CONNECTION, "the sink forwards the message to its target; see " + show);
         }
     }
 
@@ -84,11 +83,11 @@ final class QueueWalk {
             steps.stops(
                     QUEUE,
                     "nothing can be stored for " + client + " now: " + session.obstacle(),
-                    "Make room on that disk, or lower storage.diskFreeMin; see the log of the node");
+                    "Free space on that disk, or lower storage.diskFreeMin; see the node's log");
             return false;
         }
         if (!session.full()) {
-            steps.passes(QUEUE, fill() + " wait for " + client);
+            steps.passes(QUEUE, fill() + " are queued for " + client);
             return true;
         }
         String full = "the queue of " + client + " is full (" + fill() + ")";
@@ -97,7 +96,7 @@ final class QueueWalk {
                     QUEUE, full + ": its oldest messages are dropped for new ones", RAISE_QUEUE);
             return true;
         }
-        steps.stops(QUEUE, full + " and refuses new messages (mqtt.queue.policy)", RAISE_QUEUE);
+        steps.stops(QUEUE, full + " and rejects new messages (mqtt.queue.policy)", RAISE_QUEUE);
         return false;
     }
 
@@ -116,31 +115,28 @@ final class QueueWalk {
             steps.changes(
                     IN_FLIGHT,
                     client
-                            + " gets no more until it acknowledges one of "
+                            + " receives nothing more until it acknowledges one of its "
                             + inFlight
-                            + " messages that it was sent",
-                    "See why the client does not acknowledge, or raise its Receive Maximum and"
-                            + " mqtt.maxInflight");
+                            + " in-flight messages",
+                    "Check why the client does not acknowledge, or raise its Receive Maximum and mqtt.maxInflight");
         } else {
-            steps.passes(IN_FLIGHT, client + " has " + inFlight + " messages to acknowledge");
+            steps.passes(IN_FLIGHT, client + " has " + inFlight + " messages in flight");
         }
     }
 
     private void connected(boolean waits) {
         if (!session.congested()) {
-            steps.passes(CONNECTION, client + " is connected and reads");
+            steps.passes(CONNECTION, client + " is connected and keeping up");
         } else if (waits) {
             steps.changes(
                     CONNECTION,
-                    client + " reads more slowly than it is sent messages: it waits",
-                    "See what keeps the client or its network busy");
+                    client + " is a slow consumer: the message is queued",
+                    "Check the client's load and network");
         } else {
             steps.stops(
                     CONNECTION,
-                    client
-                            + " reads more slowly than it is sent messages, and such of QoS 0 are"
-                            + " dropped then",
-                    "See what keeps the client or its network busy, or use QoS 1");
+                    client + " is a slow consumer, so QoS 0 messages are dropped",
+                    "Check the client's load and network, or use QoS 1");
         }
     }
 
@@ -148,27 +144,29 @@ final class QueueWalk {
         if (waits) {
             steps.changes(
                     CONNECTION,
-                    client + " is not connected: the message waits until it is back",
-                    "See why it left: carillonctl client show " + client);
+                    client + " is offline: the message is queued until it reconnects",
+                    "Check why it disconnected: carillonctl client show " + client);
         } else {
             steps.stops(
                     CONNECTION,
-                    client + " is not connected, and messages of QoS 0 do not wait for it",
+                    client + " is offline, and QoS 0 messages are not queued for it",
                     "Publish and subscribe with QoS 1, or set mqtt.queue.qos0WhileOffline");
         }
     }
 
     private void expiry(boolean atOnce) {
         if (asked.expirySeconds() == 0) {
-            steps.passes(EXPIRY, "it never expires");
+            steps.passes(EXPIRY, "the message never expires");
         } else if (atOnce) {
-            steps.passes(EXPIRY, "it is sent before it expires, " + asked.expirySeconds() + " s");
+            steps.passes(
+                    EXPIRY,
+                    "the message is sent within its expiry of " + asked.expirySeconds() + " s");
         } else {
             steps.changes(
                     EXPIRY,
-                    "it is deleted if "
+                    "the message expires unless "
                             + client
-                            + " does not take it within "
+                            + " receives it within "
                             + asked.expirySeconds()
                             + " s",
                     "Publish with a longer Message Expiry Interval, or with none");

@@ -46,8 +46,8 @@ final class SessionWalk {
         if (target == null) {
             steps.stops(
                     NO_LOCAL,
-                    client + " has published it itself, and subscribes with No Local",
-                    "Subscribe without No Local to get one's own messages");
+                    client + " is the publisher and subscribes with No Local",
+                    "Subscribe without No Local to receive the client's own messages");
             return true;
         }
         steps.passes(NO_LOCAL, noLocal(receivers.target()));
@@ -63,8 +63,8 @@ final class SessionWalk {
         if (filters.isEmpty()) {
             steps.stops(
                     FILTER,
-                    client + " subscribes to nothing",
-                    "Have it subscribe to " + asked.topic());
+                    client + " has no subscriptions",
+                    "Subscribe the client to " + asked.topic());
             return;
         }
         String miss = NearMiss.closest(filters, asked.topic()).map(each -> ": " + each).orElse("");
@@ -99,17 +99,19 @@ final class SessionWalk {
         } else if (!session.subscriber().online() && turn.othersConnected() > 0 && !getsItAnyway) {
             steps.stops(
                     SHARED_GROUP,
-                    client
-                            + " is away, and messages of "
-                            + group
-                            + " go to its members that are connected",
-                    "Connect it to have its turns again");
+                    client + " is offline, and messages for " + group + " go to connected members",
+                    "Reconnect the client so that it receives its share");
         } else {
             String others =
                     turn.elsewhere() ? "others, some on other nodes" : others(turn.others());
             steps.changes(
                     SHARED_GROUP,
-                    client + " shares " + group + " with " + others + ": each message goes to one",
+                    client
+                            + " shares "
+                            + group
+                            + " with "
+                            + others
+                            + ": each message goes to one member",
                     "Subscribe to " + turn.filter().pattern() + " to get all messages");
         }
     }
@@ -120,23 +122,22 @@ final class SessionWalk {
 
     private String noLocal(Target target) {
         return target.forPublisher(client) == null
-                ? "it gets it unless it publishes it itself (No Local)"
-                : "it gets messages whoever publishes them";
+                ? "the client receives the message unless it is the publisher (No Local)"
+                : "the client receives messages from any publisher";
     }
 
     private void qos(QoS qos) {
         if (qos == asked.qos()) {
-            steps.passes(QOS, "it arrives with the QoS that it is published with, " + qos.level());
+            steps.passes(QOS, "the message is delivered at its original QoS, " + qos.level());
         } else {
             steps.changes(
                     QOS,
-                    "it is published with QoS "
+                    "the message is downgraded from QoS "
                             + asked.qos().level()
-                            + " and sent with "
+                            + " to "
                             + qos.level()
-                            + ", as "
-                            + client
-                            + " subscribes with no more",
+                            + ", the subscription QoS of "
+                            + client,
                     "Subscribe with QoS " + asked.qos().level());
         }
     }

@@ -74,7 +74,8 @@ public final class ImportAnswers {
         try {
             return switch (Await.answer(outcome)) {
                 case ImportOutcome.Stored _ -> result(Outcome.IMPORTED, "");
-                case ImportOutcome.Kept _ -> result(Outcome.KEPT, "the broker has one already");
+                case ImportOutcome.Kept _ ->
+                        result(Outcome.KEPT, "it already exists on the broker");
                 case ImportOutcome.Refused refused -> result(Outcome.REFUSED, refused.cause());
             };
         } catch (Refused e) {

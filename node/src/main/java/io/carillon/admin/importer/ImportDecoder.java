@@ -47,7 +47,7 @@ record ImportDecoder(int messageBytesMax, long expirySecondsMax, InstantSource c
         require(message.payload().length > 0, "it is empty");
         require(
                 !message.topic().name().startsWith("$SYS/"),
-                "topics below $SYS are the broker's own");
+                "topics under $SYS are reserved for the broker");
         require(!message.expired(clock.millis()), "it has expired");
         return new Publication(message, qos(given.getQos()), true, null);
     }
@@ -59,7 +59,7 @@ record ImportDecoder(int messageBytesMax, long expirySecondsMax, InstantSource c
                 "MQTT does not allow its client id or user name");
         require(
                 !id.startsWith("$bridge/") && !id.startsWith(SinkSession.PREFIX),
-                "such client ids are those of bridges and sinks");
+                "this client ID is reserved for bridges and sinks");
         long offset = given.getQueueOffset();
         long length = given.getQueueLength();
         require(
@@ -67,7 +67,7 @@ record ImportDecoder(int messageBytesMax, long expirySecondsMax, InstantSource c
                 "queue_offset and queue go beyond queue_length");
         require(
                 offset == 0 || given.getInFlightCount() == 0,
-                "in_flight belongs to the call with queue_offset 0");
+                "in_flight is allowed only with queue_offset 0");
         List<Publish> queue = new ArrayList<>();
         for (ImportedMessage each : given.getQueueList()) {
             queue.add(publish(each));
@@ -192,7 +192,7 @@ record ImportDecoder(int messageBytesMax, long expirySecondsMax, InstantSource c
     }
 
     private static QoS qos(int level) {
-        require(level >= 0 && level <= 2, "qos is 0, 1 or 2");
+        require(level >= 0 && level <= 2, "qos must be 0, 1 or 2");
         return QoS.of(level);
     }
 

@@ -81,14 +81,14 @@ public final class Publishing {
         if (topic.name().startsWith("$SYS/")) {
             throw new Refused(
                     Code.INVALID_ARGUMENT,
-                    "topics below $SYS are the broker's own; choose another");
+                    "topics under $SYS are reserved for the broker; choose another");
         }
         boolean deletesRetained = request.getRetain() && request.getPayload().isEmpty();
         if (!deletesRetained && !poisonTopics.admit(topic, null)) {
             throw new Refused(Code.INVALID_ARGUMENT, PoisonTopics.REJECTION);
         }
         if (request.getExpiry().getSeconds() < 0 || request.getExpiry().getNanos() < 0) {
-            throw new Refused(Code.INVALID_ARGUMENT, "expiry is negative; leave it out for never");
+            throw new Refused(Code.INVALID_ARGUMENT, "expiry is negative; omit it for no expiry");
         }
         long expires =
                 request.hasExpiry()
@@ -137,7 +137,8 @@ public final class Publishing {
 
     private static QoS qos(PublishRequest request) throws Refused {
         if (request.getQos() < 0 || request.getQos() > 2) {
-            throw new Refused(Code.INVALID_ARGUMENT, "qos is 0, 1 or 2, not " + request.getQos());
+            throw new Refused(
+                    Code.INVALID_ARGUMENT, "qos must be 0, 1 or 2, not " + request.getQos());
         }
         return QoS.of(request.getQos());
     }
@@ -147,8 +148,8 @@ public final class Publishing {
         if (outcome == ReasonCode.QUOTA_EXCEEDED || outcome == Receipt.SINK_FULL) {
             throw new Refused(
                     Code.RESOURCE_EXHAUSTED,
-                    "a queue that is full refuses the message, or the limit of retained messages is"
-                            + " reached; others may have it");
+                    "a full queue rejected the message, or the limit of retained messages is reached; other"
+                            + " subscribers may have received it");
         }
         if (outcome.isError()) {
             String fullDisk = shards.fullDisk();
@@ -156,7 +157,7 @@ public final class Publishing {
                     fullDisk == null ? Code.UNAVAILABLE : Code.RESOURCE_EXHAUSTED,
                     "the message could not be stored everywhere ("
                             + (fullDisk == null ? outcome : fullDisk)
-                            + "); some may have it. Publish it again");
+                            + "); some subscribers may have received it. Publish it again");
         }
     }
 }

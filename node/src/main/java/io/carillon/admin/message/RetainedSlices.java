@@ -148,7 +148,7 @@ final class RetainedSlices {
         if (outcome.isError()) {
             throw new Refused(
                     Code.UNAVAILABLE,
-                    "the shard can't store that a message is deleted (" + outcome + "); try again");
+                    "the shard cannot persist the deletion (" + outcome + "); try again");
         }
     }
 }

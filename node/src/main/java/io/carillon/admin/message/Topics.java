@@ -29,7 +29,7 @@ final class Topics {
         if (filter.isShared()) {
             throw new Refused(
                     Code.INVALID_ARGUMENT,
-                    "a shared subscription's filter is not for this; try " + filter.pattern());
+                    "a shared subscription is not allowed here; try " + filter.pattern());
         }
         return filter;
     }

@@ -32,10 +32,10 @@ public final class Await {
         } catch (TimeoutException e) {
             throw new Refused(
                     Code.DEADLINE_EXCEEDED,
-                    "the node is too busy to answer within 4 seconds; try again later");
+                    "the node is too busy to respond within 4 seconds; try again later");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(Code.CANCELLED, "the call was ended");
+            throw new Refused(Code.CANCELLED, "the call was cancelled");
         }
     }
 
@@ -46,7 +46,8 @@ public final class Await {
             case ShardStopped stopped ->
                     new Refused(Code.UNAVAILABLE, String.valueOf(stopped.getMessage()));
             case null, default ->
-                    throw new IllegalStateException("a loop failed to answer", failure.getCause());
+                    throw new IllegalStateException(
+                            "an event loop task failed", failure.getCause());
         };
     }
 }

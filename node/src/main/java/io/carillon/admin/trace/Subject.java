@@ -40,7 +40,7 @@ record Subject(
         if (request.getClientId().isEmpty() && filter.isEmpty() && request.getAddress().isEmpty()) {
             throw new Refused(
                     Code.INVALID_ARGUMENT,
-                    "name what to trace: a client id, a topic filter or an address");
+                    "specify what to trace: a client ID, a topic filter or an address");
         }
         try {
             return new Subject(

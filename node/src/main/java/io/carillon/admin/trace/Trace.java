@@ -85,7 +85,7 @@ final class Trace implements Watcher {
             return Traced.newBuilder().addAllEvents(taken).build();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(Code.CANCELLED, "the call was ended");
+            throw new Refused(Code.CANCELLED, "the call was cancelled");
         } finally {
             lock.unlock();
         }

@@ -44,7 +44,7 @@ public final class Traces {
         if (all.size() == TRACES_MAX) {
             throw new Refused(
                     Code.RESOURCE_EXHAUSTED,
-                    "there are " + TRACES_MAX + " traces already; end one, and wait ten seconds");
+                    TRACES_MAX + " traces are already running; stop one and wait ten seconds");
         }
         Trace trace = new Trace(node, Subject.of(question.getTrace()));
         all.put(question.getId(), trace);

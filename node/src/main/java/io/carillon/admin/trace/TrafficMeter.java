@@ -70,7 +70,7 @@ public final class TrafficMeter {
             throw new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(Code.CANCELLED, "the call was ended");
+            throw new Refused(Code.CANCELLED, "the call was cancelled");
         } finally {
             watchers.remove(sample);
         }

@@ -40,7 +40,7 @@ public record ForwardedProperties(
                 case PropertyId.CORRELATION_DATA -> correlationData = binary(in);
                 case PropertyId.USER_PROPERTY ->
                         users.add(new UserProperties.Pair(string(in), string(in)));
-                default -> throw new IllegalStateException("property " + id + " does not travel");
+                default -> throw new IllegalStateException("property " + id + " is not forwarded");
             }
         }
         return new ForwardedProperties(
@@ -72,7 +72,7 @@ public record ForwardedProperties(
 
     private static @Nullable String checked(@Nullable String value) {
         if (value != null && value.indexOf('\0') >= 0) {
-            throw new IllegalArgumentException("a property holds no U+0000");
+            throw new IllegalArgumentException("a property cannot contain U+0000");
         }
         return value;
     }

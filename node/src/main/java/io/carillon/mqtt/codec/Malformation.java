@@ -18,25 +18,25 @@ import io.carillon.mqtt.packet.ReasonCode;
 public enum Malformation {
     // The fixed header.
     RESERVED_TYPE(MALFORMED_PACKET, "the packet type is reserved"),
-    WRONG_FLAGS(MALFORMED_PACKET, "the flags of the first byte are not those of the type"),
+    WRONG_FLAGS(MALFORMED_PACKET, "the fixed header flags are invalid for the packet type"),
     LENGTH_TOO_LONG(MALFORMED_PACKET, "the remaining length has more than four bytes"),
-    LENGTH_NOT_MINIMAL(MALFORMED_PACKET, "the remaining length has more bytes than it needs"),
+    LENGTH_NOT_MINIMAL(MALFORMED_PACKET, "the remaining length is not minimally encoded"),
     PACKET_TOO_LARGE(ReasonCode.PACKET_TOO_LARGE, "the packet is larger than the server accepts"),
-    WRONG_DIRECTION(PROTOCOL_ERROR, "this side may not send such a packet"),
+    WRONG_DIRECTION(PROTOCOL_ERROR, "the packet type is not allowed in this direction"),
     NOT_CONNECT_FIRST(PROTOCOL_ERROR, "the first packet must be CONNECT"),
-    SECOND_CONNECT(PROTOCOL_ERROR, "a connection has one CONNECT only"),
+    SECOND_CONNECT(PROTOCOL_ERROR, "a second CONNECT on the same connection"),
 
     // Fields of any packet.
-    TRUNCATED(MALFORMED_PACKET, "the packet ends within a field"),
+    TRUNCATED(MALFORMED_PACKET, "the packet is truncated"),
     TRAILING_BYTES(MALFORMED_PACKET, "bytes follow the last field of the packet"),
-    ILL_FORMED_STRING(MALFORMED_PACKET, "a string is not UTF-8 or holds U+0000 or a surrogate"),
+    ILL_FORMED_STRING(MALFORMED_PACKET, "a string is not UTF-8, or contains U+0000 or a surrogate"),
     INTEGER_TOO_LONG(MALFORMED_PACKET, "a variable byte integer has more than four bytes"),
-    INTEGER_NOT_MINIMAL(MALFORMED_PACKET, "a variable byte integer has more bytes than it needs"),
+    INTEGER_NOT_MINIMAL(MALFORMED_PACKET, "a variable byte integer is not minimally encoded"),
     PACKET_ID_ZERO(PROTOCOL_ERROR, "the packet identifier is 0"),
-    REASON_NOT_ALLOWED(PROTOCOL_ERROR, "the reason code is not one of this packet and sender"),
+    REASON_NOT_ALLOWED(PROTOCOL_ERROR, "the reason code is invalid for this packet and sender"),
 
     // Properties.
-    PROPERTY_NOT_ALLOWED(MALFORMED_PACKET, "the property is unknown or not one of this packet"),
+    PROPERTY_NOT_ALLOWED(MALFORMED_PACKET, "the property is unknown or invalid for this packet"),
     PROPERTY_TWICE(PROTOCOL_ERROR, "the property may be given only once"),
     PROPERTY_OUT_OF_RANGE(PROTOCOL_ERROR, "the value of the property is not allowed"),
     TOO_MANY_USER_PROPERTIES(QUOTA_EXCEEDED, "more user properties than the server accepts"),
@@ -49,24 +49,25 @@ public enum Malformation {
     WILL_FLAGS_WITHOUT_WILL(MALFORMED_PACKET, "will QoS or will retain is set without a will"),
     WILL_QOS_3(MALFORMED_PACKET, "the will QoS is 3"),
     PASSWORD_WITHOUT_USER_NAME(MALFORMED_PACKET, "before 5.0 a password needs a user name"),
-    CLIENT_ID_TOO_LONG(CLIENT_IDENTIFIER_NOT_VALID, "the client id is longer than accepted"),
-    CLIENT_ID_MISSING(CLIENT_IDENTIFIER_NOT_VALID, "the client id is empty, the session kept"),
+    CLIENT_ID_TOO_LONG(CLIENT_IDENTIFIER_NOT_VALID, "the client ID is too long"),
+    CLIENT_ID_MISSING(CLIENT_IDENTIFIER_NOT_VALID, "an empty client ID requires a clean session"),
     CONNACK_RESERVED_FLAGS(MALFORMED_PACKET, "a reserved bit of the acknowledge flags is set"),
-    SESSION_PRESENT_IN_REFUSAL(PROTOCOL_ERROR, "a session is present though refused"),
+    SESSION_PRESENT_IN_REFUSAL(PROTOCOL_ERROR, "Session Present is set on a rejected connection"),
 
     // PUBLISH and the will.
     QOS_3(MALFORMED_PACKET, "the QoS is 3"),
     DUP_AT_QOS_0(MALFORMED_PACKET, "the DUP flag is set at QoS 0"),
-    TOPIC_MISSING(PROTOCOL_ERROR, "the topic name is empty and no alias stands for it"),
-    TOPIC_HAS_WILDCARD(PROTOCOL_ERROR, "the topic name holds '+' or '#'"),
+    TOPIC_MISSING(PROTOCOL_ERROR, "the topic name is empty and there is no topic alias"),
+    TOPIC_HAS_WILDCARD(PROTOCOL_ERROR, "the topic name contains '+' or '#'"),
     TOPIC_TOO_LONG(TOPIC_NAME_INVALID, "the topic name has more bytes than the server accepts"),
     TOPIC_TOO_DEEP(TOPIC_NAME_INVALID, "the topic name has more levels than the server accepts"),
-    RESPONSE_TOPIC_INVALID(PROTOCOL_ERROR, "the response topic is empty or holds a wildcard"),
+    RESPONSE_TOPIC_INVALID(PROTOCOL_ERROR, "the response topic is empty or contains a wildcard"),
     ALIAS_OUT_OF_RANGE(TOPIC_ALIAS_INVALID, "the topic alias is 0 or above the maximum"),
-    ALIAS_UNKNOWN(PROTOCOL_ERROR, "the topic alias was not given a topic on this connection"),
-    ALIASES_TOO_LONG(QUOTA_EXCEEDED, "the topics of all aliases have more bytes than accepted"),
-    SUBSCRIPTION_ID_FROM_CLIENT(PROTOCOL_ERROR, "a client's PUBLISH names a subscription id"),
-    PAYLOAD_NOT_UTF8(ReasonCode.PAYLOAD_FORMAT_INVALID, "the payload is not the UTF-8 it claims"),
+    ALIAS_UNKNOWN(PROTOCOL_ERROR, "the topic alias is not defined on this connection"),
+    ALIASES_TOO_LONG(QUOTA_EXCEEDED, "the total size of aliased topics exceeds the limit"),
+    SUBSCRIPTION_ID_FROM_CLIENT(PROTOCOL_ERROR, "a client's PUBLISH has a Subscription Identifier"),
+    PAYLOAD_NOT_UTF8(
+            ReasonCode.PAYLOAD_FORMAT_INVALID, "the payload is marked as UTF-8 but is invalid"),
 
     // SUBSCRIBE, UNSUBSCRIBE and their answers.
     NO_FILTER(PROTOCOL_ERROR, "there is no topic filter"),
@@ -74,7 +75,7 @@ public enum Malformation {
     SUBSCRIPTION_RESERVED_BITS(MALFORMED_PACKET, "a reserved bit of the options is set"),
     SUBSCRIPTION_QOS_3(PROTOCOL_ERROR, "the maximum QoS is 3"),
     RETAIN_HANDLING_3(PROTOCOL_ERROR, "the retain handling is 3"),
-    NO_LOCAL_ON_SHARED(PROTOCOL_ERROR, "a shared subscription asks for no local"),
+    NO_LOCAL_ON_SHARED(PROTOCOL_ERROR, "No Local is set on a shared subscription"),
     NO_REASON(PROTOCOL_ERROR, "there is no reason code");
 
     private final ReasonCode reason;

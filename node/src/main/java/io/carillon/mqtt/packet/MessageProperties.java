@@ -35,7 +35,7 @@ public final class MessageProperties {
             at = behindProperty(encoded, at);
         }
         if (at > encoded.length) {
-            throw new IllegalArgumentException("message properties that end in the middle");
+            throw new IllegalArgumentException("truncated message properties");
         }
         return ofChecked(encoded);
     }
@@ -50,7 +50,7 @@ public final class MessageProperties {
             case 0x26 -> behindField(encoded, behindField(encoded, at + 1));
             default ->
                     throw new IllegalArgumentException(
-                            "property " + encoded[at] + " does not travel with a message");
+                            "property " + encoded[at] + " is not forwarded with a message");
         };
     }
 

@@ -50,7 +50,7 @@ public final class Topic {
         for (byte b : utf8) {
             printableAscii &= b >= ' ' && b <= '~';
             if (b == '+' || b == '#' || b == 0) {
-                throw new InvalidTopic("a topic name holds no '+', '#' or U+0000: " + name);
+                throw new InvalidTopic("a topic name cannot contain '+', '#' or U+0000: " + name);
             }
         }
         return new Topic(

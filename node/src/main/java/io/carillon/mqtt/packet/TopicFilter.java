@@ -33,7 +33,8 @@ public record TopicFilter(String text, @Nullable String group, String pattern) {
         }
         String group = text.substring(SHARE.length(), slash);
         if (group.isEmpty() || group.indexOf('+') >= 0 || group.indexOf('#') >= 0) {
-            throw new InvalidTopic("a share group has a name without '+' and '#': " + text);
+            throw new InvalidTopic(
+                    "a share name must be non-empty and without '+' and '#': " + text);
         }
         String pattern = text.substring(slash + 1);
         checkPattern(pattern);
@@ -72,7 +73,7 @@ public record TopicFilter(String text, @Nullable String group, String pattern) {
         for (int i = 0; i < length; i++) {
             char c = pattern.charAt(i);
             if (c == 0) {
-                throw new InvalidTopic("a topic filter holds no U+0000");
+                throw new InvalidTopic("a topic filter cannot contain U+0000");
             }
             boolean startsLevel = i == 0 || pattern.charAt(i - 1) == '/';
             boolean endsLevel = i == length - 1 || pattern.charAt(i + 1) == '/';

@@ -29,7 +29,7 @@ final class ConnectChecks {
                     && listener.transport() != ListenerInfo.Transport.IN_PROCESS) {
                 throw new ProtocolViolation(
                         ReasonCode.CLIENT_IDENTIFIER_NOT_VALID,
-                        "client ids that begin with " + prefix + " are the broker's own");
+                        "client IDs that begin with " + prefix + " are reserved for the broker");
             }
         }
         if (!connect.clientId().startsWith(listener.compatibility().clientIdPrefix())) {

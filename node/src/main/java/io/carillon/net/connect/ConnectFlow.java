@@ -72,7 +72,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         switch (packet) {
             case Connect first when negotiated == null -> connect(first);
             case Auth auth -> auth(auth);
-            case Disconnect _ -> connection.closeSilently("the client gave up");
+            case Disconnect _ -> connection.closeSilently("the client aborted the connection");
             // [MQTT-3.1.0-1] [MQTT-3.1.0-2] [MQTT-3.1.2-30]
             default ->
                     throw new ProtocolViolation(
@@ -124,7 +124,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                 || exchange == null
                 || packet.reason() != ReasonCode.CONTINUE_AUTHENTICATION
                 || !Objects.equals(packet.method(), agreed.method())) {
-            throw new ProtocolViolation(ReasonCode.PROTOCOL_ERROR, "an AUTH that nobody asked for");
+            throw new ProtocolViolation(ReasonCode.PROTOCOL_ERROR, "unexpected AUTH packet");
         }
         connection.gate().shutBriefly(ReadGate.Reason.CONNECTING);
         exchange.step(packet.data(), result -> judgedLater(agreed, result));
@@ -226,7 +226,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         if (!counted) {
             connection.close(
                     ReasonCode.QUOTA_EXCEEDED,
-                    "the user has as many connections as it may (mqtt.maxConnectionsPerUser)");
+                    "the user has reached its connection limit (mqtt.maxConnectionsPerUser)");
             return;
         }
         broker.sessions()
@@ -292,7 +292,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         String userName = identity == null ? null : identity.userName();
         if (reason == ReasonCode.NOT_AUTHORIZED && userName != null && LOG.isInfoEnabled()) {
             LOG.info(
-                    "if {} is right there, give it the session: {}",
+                    "if user {} should own this session, transfer it: {}",
                     userName,
                     GiveCommand.of(clientName(), userName));
         }
@@ -303,12 +303,11 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
         connection.count(NetCount.CONNECT_TIMEOUTS);
         if (negotiated == null) {
             LOG.info(
-                    "{} is disconnected: no CONNECT came within mqtt.connectTimeout",
+                    "{} is disconnected: no CONNECT received within mqtt.connectTimeout",
                     connection.address());
-            connection.closeSilently("no CONNECT came in time");
+            connection.closeSilently("timed out waiting for CONNECT");
         } else {
-            connection.close(
-                    ReasonCode.UNSPECIFIED_ERROR, "the client could not be let in in time");
+            connection.close(ReasonCode.UNSPECIFIED_ERROR, "timed out processing CONNECT");
         }
     }
 

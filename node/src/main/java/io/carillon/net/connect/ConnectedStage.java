@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectedStage implements Stage {
     private static final Pingresp PINGRESP = new Pingresp();
     private static final String MISSED =
-            "the other nodes went on without this one: messages may be missing; subscribe again";
+            "this node was partitioned from the cluster: messages may be missing; subscribe again";
 
     private final ClientConnection connection;
     private final Broker broker;
@@ -185,7 +185,7 @@ public final class ConnectedStage implements Stage {
             // Source: MQTT 5.0, 3.14.2.2.2.
             throw new ProtocolViolation(
                     ReasonCode.PROTOCOL_ERROR,
-                    "DISCONNECT asks for a session expiry, CONNECT did not");
+                    "DISCONNECT sets a Session Expiry Interval, but CONNECT did not");
         }
         // [MQTT-3.14.4-3] [MQTT3-3.14.4-3] [MQTT-3.1.2-10] [MQTT3-3.1.2-10]
         dropWill = packet.reason() == ReasonCode.SUCCESS;
@@ -233,7 +233,9 @@ public final class ConnectedStage implements Stage {
 
     private void silent() {
         connection.count(NetCount.KEEP_ALIVE_TIMEOUTS);
-        connection.close(ReasonCode.KEEP_ALIVE_TIMEOUT, "nothing came within 1.5 keep alive times");
+        connection.close(
+                ReasonCode.KEEP_ALIVE_TIMEOUT,
+                "no packet received within 1.5 times the keep alive");
     }
 
     /**
@@ -242,8 +244,7 @@ public final class ConnectedStage implements Stage {
      */
     private void proofExpired() {
         connection.count(NetCount.PROOFS_EXPIRED);
-        connection.close(
-                ReasonCode.MAXIMUM_CONNECT_TIME, "what proved who the client is has expired");
+        connection.close(ReasonCode.MAXIMUM_CONNECT_TIME, "the client's credentials have expired");
     }
 
     @Override

@@ -48,15 +48,15 @@ final class ReAuthentication {
         }
         if (!Objects.equals(method, packet.method())) {
             // [MQTT-4.12.1-1] [MQTT-4.12.0-5]
-            throw violation("AUTH with another method than CONNECT");
+            throw violation("AUTH uses a different method than CONNECT");
         }
         boolean begins = packet.reason() == ReasonCode.RE_AUTHENTICATE;
         if (ourTurn || begins == (exchange != null)) {
-            throw violation("AUTH out of turn");
+            throw violation("AUTH out of sequence");
         }
         Exchange current = begins ? begin(method) : exchange;
         if (current == null) {
-            throw violation("the authentication method is no longer there");
+            throw violation("the authentication method is no longer available");
         }
         exchange = current;
         ourTurn = true;

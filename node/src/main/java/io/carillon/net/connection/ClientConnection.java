@@ -283,7 +283,7 @@ public final class ClientConnection implements Watcher.Party {
         count(NetCount.UNFINISHED_PACKETS);
         close(
                 ReasonCode.QUOTA_EXCEEDED,
-                "packets that clients have not finished take too much memory");
+                "the memory limit for partially received packets is exceeded");
     }
 
     /** The gate is open again: what was read meanwhile is handled in a turn of its own. */
@@ -327,7 +327,9 @@ public final class ClientConnection implements Watcher.Party {
 
     private void readsTooSlowly() {
         count(NetCount.SLOW_READERS_DISCONNECTED);
-        close(ReasonCode.QUOTA_EXCEEDED, "the client does not read what it is sent");
+        close(
+                ReasonCode.QUOTA_EXCEEDED,
+                "slow consumer: the client is not reading from its connection");
     }
 
     // What the shard says.
@@ -370,7 +372,7 @@ public final class ClientConnection implements Watcher.Party {
         count(NetCount.FAILURES);
         LOG.error(
                 "client {} at {}: a packet could not be handled", stage.clientName(), address(), e);
-        close(ReasonCode.UNSPECIFIED_ERROR, "the server failed");
+        close(ReasonCode.UNSPECIFIED_ERROR, "internal server error");
     }
 
     /**

@@ -40,22 +40,19 @@ public final class ConnectionDetails {
             if (connection.gate().isShutFor(reason)) {
                 reasons.add(
                         switch (reason) {
-                            case CONNECTING -> "not read from: it is being authenticated";
+                            case CONNECTING -> "reads paused: authentication is in progress";
                             case BACK_PRESSURE ->
-                                    "not read from: what it publishes comes faster than it can be"
-                                            + " stored or delivered";
+                                    "reads paused by backpressure: it publishes faster than messages can be stored or delivered";
                             case ACKNOWLEDGEMENTS ->
-                                    "not read from: as many of its messages as it may send at once"
-                                            + " wait to be stored";
+                                    "reads paused: its in-flight window is full of messages waiting to be stored";
                             case SUBSCRIBING ->
-                                    "not read from: many of its subscriptions wait for other nodes";
-                            case PUBLISH_RATE ->
-                                    "not read from: it publishes more than mqtt.publishRate allows";
+                                    "reads paused: many of its subscriptions are still propagating to other nodes";
+                            case PUBLISH_RATE -> "reads paused: throttled by mqtt.publishRate";
                         });
             }
         }
         if (connection.out().congested()) {
-            reasons.add("not sent to: it does not read what it was sent");
+            reasons.add("writes paused: slow consumer");
         }
         return reasons;
     }

@@ -36,7 +36,7 @@ public final class ReceiveQuota {
         if (announced && unfinished >= receiveMaximum) {
             throw new ProtocolViolation(
                     ReasonCode.RECEIVE_MAXIMUM_EXCEEDED,
-                    "more than " + receiveMaximum + " unfinished messages");
+                    "more than " + receiveMaximum + " in-flight messages");
         }
         unfinished++;
         if (!announced && unfinished >= receiveMaximum) {

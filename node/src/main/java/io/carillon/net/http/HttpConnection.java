@@ -66,7 +66,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         waiting.remove(context.channel());
         closeIn(context, EXCHANGE_SECONDS_MAX);
         if (request.decoderResult().isFailure()) {
-            send(context, HttpAnswer.text(400, "this is no request of HTTP\n"), false);
+            send(context, HttpAnswer.text(400, "invalid HTTP request\n"), false);
             return;
         }
         boolean keepAlive = HttpUtil.isKeepAlive(request);
@@ -80,7 +80,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             case "/health/live" -> send(context, health.live(), keepAlive);
             case "/health/ready" -> send(context, health.ready(), keepAlive);
             default -> {
-                String text = "here are /metrics, /health/live and /health/ready only\n";
+                String text = "not found; use /metrics, /health/live or /health/ready\n";
                 send(context, HttpAnswer.text(404, text), keepAlive);
             }
         }
@@ -97,7 +97,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                                                                 .addListener(_ -> metrics.sent())));
         if (!asked) {
             String text =
-                    MetricsPage.AT_ONCE_MAX + " others get the metrics now; ask again later\n";
+                    MetricsPage.AT_ONCE_MAX
+                            + " metrics requests are already in progress; try again later\n";
             send(context, HttpAnswer.text(503, text), false);
         }
     }

@@ -63,8 +63,7 @@ public final class HttpEndpoint implements AutoCloseable {
                         Thread.ofPlatform().name("http-metrics").daemon().factory());
         HealthPages health = new HealthPages(standing, readiness);
         MetricsPage page = new MetricsPage(metrics, pages);
-        WaitingConnections waiting =
-                new WaitingConnections("connections to http.bind that ask nothing");
+        WaitingConnections waiting = new WaitingConnections("idle connections to http.bind");
         ChannelFuture bound =
                 new ServerBootstrap()
                         .group(loop)

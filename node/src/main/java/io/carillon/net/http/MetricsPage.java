@@ -55,8 +55,8 @@ final class MetricsPage {
         try {
             return new HttpAnswer(200, PrometheusPage.CONTENT_TYPE, text.get());
         } catch (RuntimeException e) {
-            LOG.error("the metrics page cannot be made", e);
-            return HttpAnswer.text(500, "the metrics cannot be read; the log says why\n");
+            LOG.error("cannot render the metrics page", e);
+            return HttpAnswer.text(500, "the metrics cannot be read; see the node's log\n");
         }
     }
 }

@@ -22,9 +22,9 @@ final class BindFailure {
         if (socket.isUnresolved()) {
             return new ListenException(
                     start
-                            + "there is no host named "
+                            + "cannot resolve host "
                             + socket.getHostString()
-                            + "; give an address of this machine, or 0.0.0.0 for all");
+                            + "; use an address of this machine, or 0.0.0.0 for all");
         }
         String text = cause == null || cause.getMessage() == null ? "no cause" : cause.getMessage();
         return new ListenException(start + explain(text, socket.getPort()));
@@ -43,7 +43,7 @@ final class BindFailure {
                     : "permission denied by the system";
         }
         if (lower.contains("assign requested address")) {
-            return "this machine has no such address; give one of its own, or 0.0.0.0 for all";
+            return "this machine has no such address; use a local address, or 0.0.0.0 for all";
         }
         return text;
     }

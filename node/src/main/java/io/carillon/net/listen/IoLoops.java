@@ -108,7 +108,7 @@ public final class IoLoops implements AutoCloseable {
             throws ListenException {
         if (obstacle != null) {
             throw new ListenException(
-                    "node.io is %s, which this system does not offer (%s); set node.io to auto%s"
+                    "node.io is %s, which this system does not support (%s); set node.io to auto%s"
                             .formatted(
                                     wanted,
                                     obstacle.getMessage(),

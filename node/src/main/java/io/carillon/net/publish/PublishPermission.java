@@ -26,7 +26,8 @@ public final class PublishPermission {
     public static AccessDecision whyPublish(
             Access access, Identity identity, Topic topic, QoS qos, boolean retain) {
         return isOwn(topic)
-                ? new AccessDecision(false, "topics that begin with $SYS/ are the broker's own")
+                ? new AccessDecision(
+                        false, "topics that begin with $SYS/ are reserved for the broker")
                 : access.whyPublish(identity, topic, qos, retain);
     }
 

@@ -39,8 +39,7 @@ final class PublishThrottle extends Timeouts.Entry {
             if (!logged) {
                 logged = true;
                 LOG.info(
-                        "client {} at {} publishes more than mqtt.publishRate allows and is read"
-                                + " from more slowly",
+                        "client {} at {} exceeds mqtt.publishRate and is throttled",
                         clientId,
                         connection.address());
             }

@@ -41,7 +41,7 @@ final class Codec {
         try {
             return packets.isReadable() ? decoder.decode(packets) : null;
         } catch (MalformedPacket e) {
-            throw new IllegalStateException("the broker wrote what is no MQTT", e);
+            throw new IllegalStateException("the broker wrote an invalid MQTT packet", e);
         }
     }
 }

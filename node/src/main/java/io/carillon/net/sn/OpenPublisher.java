@@ -118,7 +118,7 @@ final class OpenPublisher extends Timeouts.Entry implements Link.Owner {
     private void answered(Connack answer) {
         if (answer.reason().isError()) {
             LOG.warn(
-                    "messages of QoS -1 are dropped: the broker refuses their publisher {}: {}",
+                    "dropping QoS -1 messages because the broker rejected their publisher {}: {}",
                     clientId,
                     answer.reason());
             return;

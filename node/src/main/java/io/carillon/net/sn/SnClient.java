@@ -369,7 +369,7 @@ final class SnClient extends Timeouts.Entry {
         }
         long left = TimeUnit.SECONDS.toNanos(tolerated(seconds)) - (nanoTime() - heardNanos);
         if (left <= 0) {
-            lost("it was silent for more than " + tolerated(seconds) + " s");
+            lost("no packet received for more than " + tolerated(seconds) + " s");
             return;
         }
         if (brokerSeconds > 0) {
@@ -390,7 +390,7 @@ final class SnClient extends Timeouts.Entry {
         if (state == State.AWAKE) {
             fallAsleep();
         } else {
-            lost("it does not answer");
+            lost("no response to retransmissions");
         }
     }
 

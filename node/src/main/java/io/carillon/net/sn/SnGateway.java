@@ -148,8 +148,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
             counts.malformed().increment();
             if (mayLog()) {
                 LOG.info(
-                        "listener {}: a datagram of {} is not MQTT-SN: {}; for a minute nothing is"
-                                + " said of others",
+                        "listener {}: a datagram from {} is not MQTT-SN: {}; similar messages are suppressed for a minute",
                         listener,
                         sender,
                         e.getMessage());
@@ -157,7 +156,7 @@ public final class SnGateway extends SimpleChannelInboundHandler<DatagramPacket>
         } catch (RuntimeException e) {
             // We have a bug: it costs this packet and no other.
             deliveryLoop().counts().increment(NetCount.FAILURES);
-            LOG.error("listener {}: a packet of {} could not be handled", listener, sender, e);
+            LOG.error("listener {}: a packet from {} could not be handled", listener, sender, e);
         }
     }
 

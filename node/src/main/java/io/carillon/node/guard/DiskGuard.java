@@ -63,7 +63,7 @@ public final class DiskGuard implements AutoCloseable {
         try {
             return new DiskGuard(dataDir, freeBytesMin, shards, readiness, timer);
         } catch (IOException e) {
-            throw new StartException("the disk of " + dataDir + " can't be asked: " + e);
+            throw new StartException("cannot read the free space of " + dataDir + ": " + e);
         }
     }
 
@@ -85,13 +85,15 @@ public final class DiskGuard implements AutoCloseable {
         readiness.warn("disk", full == null ? null : "messages can't be stored: " + full);
         if (changed && nowLow) {
             LOG.error(
-                    "{}: messages that would have to be stored are refused until there is more, and"
-                            + " those of exactly-once publishers wait; see what takes it by"
-                            + " carillonctl session list --sort bytes and carillonctl retained list"
-                            + " --sort bytes",
+                    "{}: rejecting messages that must be stored, and delaying QoS 2 messages, until space is"
+                            + " freed; find the largest data with carillonctl session list --sort bytes and carillonctl"
+                            + " retained list --sort bytes",
                     full);
         } else if (changed) {
-            LOG.info("the disk of {} has {} free bytes again: messages are stored", dataDir, free);
+            LOG.info(
+                    "the disk of {} has {} free bytes again; storing messages has resumed",
+                    dataDir,
+                    free);
         }
     }
 

@@ -109,16 +109,15 @@ public final class OverloadGuard implements AutoCloseable {
         relief = next;
         deliveryLoops.shedLoad(next != Relief.NONE, next == Relief.PAUSING_PUBLISHERS);
         if (next == Relief.NONE) {
-            LOG.info("the node is no longer overloaded: new clients are let in");
+            LOG.info("the node is no longer overloaded: accepting new clients");
             return;
         }
         LOG.warn(
-                "the node is overloaded: {}, until event loops answer within {} ms (now {}) and the"
-                        + " heap is less than {} % full after a collection (now {}); see"
-                        + " mqtt.overload",
+                "the node is overloaded: {} until event loop delay is below {} ms (now {}) and heap usage"
+                        + " after garbage collection is below {} % (now {}); see mqtt.overload",
                 next == Relief.REFUSING_CLIENTS
-                        ? "new clients are refused"
-                        : "publishers are not read from, and new clients refused",
+                        ? "rejecting new clients"
+                        : "pausing publishers and rejecting new clients",
                 delayMillisMax,
                 delayMillis,
                 heapPercentMax,

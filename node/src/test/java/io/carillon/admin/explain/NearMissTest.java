@@ -16,15 +16,14 @@ class NearMissTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "home/+ | home/a/b | home/+ matches 2 levels, and the topic has 3; a # in place of the"
-                        + " last + would match all below",
-                "home | home/a | home matches one level, and the topic has 2; home/# would match all"
-                        + " below, too",
+                "home/+ | home/a/b | home/+ matches 2 levels, and the topic has 3; replace the last + with #"
+                        + " to match all subtopics",
+                "home | home/a | home matches one level, and the topic has 2; home/# would also match all subtopics",
                 "home/+/temp | home/a | home/+/temp matches topics of 3 levels, and this one has 2",
-                "home/temp | home/Temp | home/temp differs at level 2: it has \"temp\", the topic"
-                        + " \"Temp\"; names have to be the same to the letter",
+                "home/temp | home/Temp | home/temp differs at level 2: it has \"temp\", the topic \"Temp\";"
+                        + " topic levels must match exactly",
                 "/home/a | home/a | /home/a differs at level 1: it has \"\", the topic \"home\"",
-                "# | $SYS/a | # leaves out topics that begin with $",
+                "# | $SYS/a | # excludes topics that begin with $",
             })
     void saysWhereAFilterFails(String filter, String topic, String text) {
         assertEquals(text, NearMiss.of(TopicFilter.of(filter), Topic.of(topic)).text());

@@ -166,7 +166,7 @@ final class HttpGuardsTest {
                             basic("ana:2"))) {
                 node.send(CALLER, "", wrong).assertProblem(401, "user name or password is wrong");
             }
-            node.send(CALLER, "", basic("ana:3")).assertProblem(429, "too many passwords");
+            node.send(CALLER, "", basic("ana:3")).assertProblem(429, "too many failed logins");
             assertEquals(200, node.send("DELETE users/ana", "", local).status());
             assertNotEquals(200, node.send(CALLER, "", basic("ana:pass:wörd 1")).status());
         }
@@ -207,8 +207,8 @@ final class HttpGuardsTest {
                                     + large
                                     + "\r\n0\r\n\r\n")
                     .assertProblem(413, "send less");
-            node.sendRaw(chunked + "zz\r\n").assertProblem(400, "chunks are broken");
-            node.sendRaw("hello\r\n\r\n").assertProblem(400, "no request of HTTP/1.1");
+            node.sendRaw(chunked + "zz\r\n").assertProblem(400, "invalid chunked encoding");
+            node.sendRaw("hello\r\n\r\n").assertProblem(400, "not a valid HTTP/1.1 request");
         }
     }
 

@@ -185,21 +185,21 @@ final class HttpRoutesTest {
             value = {
                 "POST publish/a?qos=3 | | 400 | qos",
                 "POST publish/a?qos=x | | 400 | the parameter qos can't be read",
-                "POST publish/a?retian=1 | | 400 | there is no parameter 'retian'; there are contentType,",
+                "POST publish/a?retian=1 | | 400 | unknown parameter 'retian'; use one of contentType,",
                 "POST publish/a?property=x | | 400 | write NAME=VALUE",
                 "POST publish/a?expiry=-5s | | 400 | expiry",
                 "POST publish/a/%23 | | 400 | #",
                 "POST publish/a%00 | | 400 | topic",
-                "POST publish/$SYS/x | | 400 | the broker's own",
+                "POST publish/$SYS/x | | 400 | reserved for the broker",
                 "POST publish/50% | | 400 | write a % as %25",
                 "POST publish/%FC | | 400 | is not UTF-8",
-                "DELETE retained/a/+ | | 400 | a topic has no + or #",
+                "DELETE retained/a/+ | | 400 | a topic cannot contain + or #",
                 "GET clients?limit=1 | | 400 | the fields are pageSize, pageToken,",
                 "GET publish/a | | 405 | takes POST, not GET",
                 "GET ClusterService/GetCluster | | 405 | takes POST",
                 "POST ClusterService/Nothing | | 404 | openapi.json lists all routes",
-                "GET /../io/carillon/api/Glob.class | | 404 | there is nothing",
-                "GET /lib/../../console/main.js | | 404 | there is nothing",
+                "GET /../io/carillon/api/Glob.class | | 404 | no route for",
+                "GET /lib/../../console/main.js | | 404 | no route for",
                 "POST ClientService/GetClient?clientId=a | | 400 | send the fields as JSON",
                 "POST ClientService/GetClient | {\"id\": 1} | 400 | the fields are clientId",
                 "POST ClientService/GetClient | {\"clientId\": | 400 | the body can't be read",
@@ -240,7 +240,7 @@ final class HttpRoutesTest {
         }
         assertEquals("1000000", ok("GET retained/a", "").get("payloadBytes").getAsString());
         node.send("GET retained/a", "", "Accept: application/octet-stream")
-                .assertProblem(409, "subscribe by MQTT for all");
+                .assertProblem(409, "subscribe over MQTT for the full payload");
     }
 
     @Test

@@ -90,7 +90,7 @@ class TraceTest {
                 ALICE, new DropRecord("b", QoS.AT_MOST_ONCE, DropRecord.Reason.SLOW_READER, 1, 0));
         List<TraceEvent> events = trace.read(0).getEventsList();
         assertEquals(1, events.size());
-        assertEquals("dropped, as alice read too slowly", events.getFirst().getText());
+        assertEquals("dropped because alice was a slow consumer", events.getFirst().getText());
         assertEquals(TraceEvent.Direction.DECISION, events.getFirst().getDirection());
     }
 

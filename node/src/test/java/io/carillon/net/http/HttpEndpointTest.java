@@ -113,7 +113,7 @@ final class HttpEndpointTest {
     void saysWhatIsThere() throws Exception {
         HttpResponse<String> unknown = send("GET", "/metric");
         assertEquals(404, unknown.statusCode());
-        assertTrue(unknown.body().contains("/metrics, /health/live and /health/ready"));
+        assertTrue(unknown.body().contains("/metrics, /health/live or /health/ready"));
         HttpResponse<String> post = send("POST", "/metrics");
         assertEquals(405, post.statusCode());
         assertEquals("GET, HEAD", post.headers().firstValue("Allow").orElseThrow());

@@ -81,7 +81,7 @@ public final class ListenersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "no-such-host.invalid:0, there is no host named no-such-host.invalid",
+        "no-such-host.invalid:0, cannot resolve host no-such-host.invalid",
         "192.0.2.1:0, this machine has no such address"
     })
     void anAddressThatIsNotOursIsNamed(String address, String cause) {

@@ -27,7 +27,7 @@ final class TlsMaterialTest {
         assertRefused(
                 "the key in "
                         + folder.resolve("server.key")
-                        + " is not that of a certificate in "
+                        + " does not match any certificate in "
                         + folder.resolve("server.pem")
                         + " (CN=127.0.0.1)");
     }
@@ -41,7 +41,7 @@ final class TlsMaterialTest {
                 StandardCopyOption.REPLACE_EXISTING);
         assertRefused(
                 folder.resolve("server.pem")
-                        + " holds no certificate but PRIVATE KEY; are certificate and key mixed up?");
+                        + " contains no certificate but PRIVATE KEY; are the certificate and key files swapped?");
     }
 
     @Test

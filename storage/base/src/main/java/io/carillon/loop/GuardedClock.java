@@ -167,8 +167,8 @@ public final class GuardedClock implements TimeOfDay {
         state = next;
         if (isStep && !isSmall) {
             LOG.warn(
-                    "the clock was set by {} s, to {}: nothing ends by it until it has been steady"
-                            + " for {} minutes",
+                    "the system clock jumped by {} s to {}; expiry ignores the jump until the clock has been"
+                            + " stable for {} minutes",
                     change / 1_000,
                     Instant.ofEpochMilli(monotonic + ahead),
                     STEADY.toMinutes());

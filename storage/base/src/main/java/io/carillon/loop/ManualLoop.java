@@ -133,7 +133,7 @@ public final class ManualLoop implements Loop {
     public void runUntilIdle() {
         for (int turns = 0; runTurn(); turns++) {
             if (turns == TURNS_MAX) {
-                throw new IllegalStateException("loop " + name + " does not come to rest");
+                throw new IllegalStateException("loop " + name + " never becomes idle");
             }
         }
     }

@@ -20,7 +20,7 @@ final class TaskGuard {
             task.run();
         } catch (Throwable e) { // a task must not be able to end the loop that others share
             failures++;
-            LOG.error("a task on loop {} failed; the loop goes on", loop, e);
+            LOG.error("a task on loop {} failed; the loop continues", loop, e);
         }
     }
 

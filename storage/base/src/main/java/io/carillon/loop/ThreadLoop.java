@@ -173,7 +173,7 @@ public final class ThreadLoop implements Loop, AutoCloseable {
         try {
             if (!thread.join(Duration.ofMillis(CLOSE_MILLIS_MAX))) {
                 LOG.warn(
-                        "loop {} did not stop within {} ms; {} tasks are left behind",
+                        "loop {} did not stop within {} ms; abandoning {} tasks",
                         name(),
                         CLOSE_MILLIS_MAX,
                         pending());

@@ -33,9 +33,9 @@ public final class CertificateFile {
         if (found.isEmpty()) {
             throw new PemException(
                     path
-                            + " holds no certificate but "
+                            + " contains no certificate but "
                             + blocks.getFirst().label()
-                            + "; are certificate and key mixed up?");
+                            + "; are the certificate and key files swapped?");
         }
         return List.copyOf(found);
     }
@@ -46,7 +46,7 @@ public final class CertificateFile {
                     CertificateFactory.getInstance("X.509")
                             .generateCertificate(new ByteArrayInputStream(der));
         } catch (CertificateException e) {
-            throw new PemException(path + " holds a damaged certificate: " + e.getMessage(), e);
+            throw new PemException(path + " contains a corrupt certificate: " + e.getMessage(), e);
         }
     }
 }

@@ -63,7 +63,7 @@ final class KeyDecryption {
             throws IOException, OperatorCreationException {
         String[] cipher = block.headers().getOrDefault("DEK-Info", "").split(",", 2);
         if (cipher.length < 2) {
-            throw new IOException("its line DEK-Info is missing");
+            throw new IOException("its DEK-Info header is missing");
         }
         // The library takes one byte of each character.
         char[] bytes = new String(password.getBytes(UTF_8), ISO_8859_1).toCharArray();

@@ -24,9 +24,9 @@ public record PemFile(Path path, List<Block> blocks) {
     private static final String DASHES = "-----";
 
     private static final String TO_PEM =
-            "convert it, a certificate with `openssl x509 -inform der -in FILE -out NEW`, a key with"
-                    + " `openssl pkey` likewise, and both of a .pfx or .p12 with `openssl pkcs12"
-                    + " -nodes -in FILE -out NEW`";
+            "convert a certificate with `openssl x509 -inform der -in FILE -out NEW`, a key with"
+                    + " `openssl pkey` and the same options, or a .pfx or .p12 file with `openssl pkcs12 -nodes"
+                    + " -in FILE -out NEW`";
 
     /** A line end as JSON has it, and variables with a key in them. */
     private static final Pattern ESCAPED_LINE_END = Pattern.compile("(\\\\r)?\\\\n");
@@ -59,14 +59,14 @@ public record PemFile(Path path, List<Block> blocks) {
             int labelStart = at + BEGIN.length();
             int labelEnd = text.indexOf(DASHES, labelStart);
             if (labelEnd < 0) {
-                throw new PemException(path + " is damaged: a BEGIN line does not end");
+                throw new PemException(path + " is corrupt: a BEGIN line is unterminated");
             }
             String label = text.substring(labelStart, labelEnd);
             String endLine = "-----END " + label + DASHES;
             int bodyStart = labelEnd + DASHES.length();
             int end = text.indexOf(endLine, bodyStart);
             if (end < 0) {
-                throw new PemException(path + " is damaged: the line " + endLine + " is missing");
+                throw new PemException(path + " is corrupt: the line " + endLine + " is missing");
             }
             blocks.add(block(path, label, text.substring(bodyStart, end)));
             at = end + endLine.length();
@@ -99,7 +99,7 @@ public record PemFile(Path path, List<Block> blocks) {
         } catch (NoSuchFileException e) {
             throw new PemException("there is no file " + path, e);
         } catch (AccessDeniedException e) {
-            throw new PemException("the user of this process may not read " + path, e);
+            throw new PemException("permission denied reading " + path, e);
         } catch (IOException e) {
             throw new PemException(path + " cannot be read: " + e.getMessage(), e);
         }
@@ -127,7 +127,7 @@ public record PemFile(Path path, List<Block> blocks) {
             byte[] der = Base64.getMimeDecoder().decode(base64.toString());
             return new Block(label, Map.copyOf(headers), der);
         } catch (IllegalArgumentException e) {
-            throw new PemException(path + " is damaged: " + e.getMessage(), e);
+            throw new PemException(path + " is corrupt: " + e.getMessage(), e);
         }
     }
 }

@@ -42,9 +42,9 @@ public final class PrivateKeys {
         }
         throw new PemException(
                 file.path()
-                        + " holds no private key but "
+                        + " contains no private key but "
                         + file.blocks().getFirst().label()
-                        + "; are certificate and key mixed up?");
+                        + "; are the certificate and key files swapped?");
     }
 
     private static PrivateKey plain(Path path, PemFile.Block block) throws PemException {
@@ -61,9 +61,9 @@ public final class PrivateKeys {
         if (excess != null) {
             throw new PemException(
                     path
-                            + " asks for too much work to be decrypted: "
+                            + " is too expensive to decrypt: "
                             + excess
-                            + "; write the key anew with `openssl pkcs8 -topk8 -in FILE -out NEW`");
+                            + "; re-encrypt the key with `openssl pkcs8 -topk8 -in FILE -out NEW`");
         }
         if (password.text().isEmpty()) {
             throw new PemException(path + " is encrypted: set " + password.setting());
@@ -91,7 +91,7 @@ public final class PrivateKeys {
                 // Not a key of this kind: the next one.
             }
         }
-        throw new InvalidKeyException("no RSA, EC or Ed25519 key, or a damaged one");
+        throw new InvalidKeyException("no RSA, EC or Ed25519 key, or a corrupt one");
     }
 
     /** The key in the one form that Java reads. */
@@ -112,10 +112,10 @@ public final class PrivateKeys {
                 }
                 default ->
                         throw new InvalidKeyException(
-                                "a key of a kind that TLS does not use: " + block.label());
+                                "a key type that TLS does not support: " + block.label());
             };
         } catch (IOException | RuntimeException e) { // the library's own for damaged input
-            throw new InvalidKeyException("a damaged key: " + e.getMessage(), e);
+            throw new InvalidKeyException("a corrupt key: " + e.getMessage(), e);
         }
     }
 

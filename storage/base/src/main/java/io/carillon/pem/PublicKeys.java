@@ -42,7 +42,7 @@ public final class PublicKeys {
         if (keys.isEmpty()) {
             throw new PemException(
                     file.path()
-                            + " holds neither a public key nor a certificate but "
+                            + " contains neither a public key nor a certificate but "
                             + file.blocks().getFirst().label());
         }
         return List.copyOf(keys);
@@ -57,7 +57,8 @@ public final class PublicKeys {
                 // Not a key of this kind: the next one.
             }
         }
-        throw new PemException(path + " holds a public key that is neither RSA nor EC, or damaged");
+        throw new PemException(
+                path + " contains a public key that is corrupt, or neither RSA nor EC");
     }
 
     private static byte[] wrap(Path path, byte[] pkcs1) throws PemException {
@@ -68,7 +69,7 @@ public final class PublicKeys {
                             RSAPublicKey.getInstance(pkcs1))
                     .getEncoded();
         } catch (IOException | RuntimeException e) { // the library's own for damaged input
-            throw new PemException(path + " holds a damaged public key: " + e.getMessage(), e);
+            throw new PemException(path + " contains a corrupt public key: " + e.getMessage(), e);
         }
     }
 }

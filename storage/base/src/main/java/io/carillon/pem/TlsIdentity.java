@@ -29,7 +29,7 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain) {
             throw new PemException(
                     "the key in "
                             + privateKey
-                            + " is not that of a certificate in "
+                            + " does not match any certificate in "
                             + certificates
                             + " ("
                             + given.stream()

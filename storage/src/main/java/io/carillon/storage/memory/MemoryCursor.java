@@ -71,7 +71,7 @@ final class MemoryCursor implements Cursor {
         checkOpen();
         Map.Entry<byte[], byte[]> now = entry;
         if (now == null) {
-            throw new NoSuchElementException("the cursor stands on no key");
+            throw new NoSuchElementException("the cursor is not positioned on a key");
         }
         return now;
     }

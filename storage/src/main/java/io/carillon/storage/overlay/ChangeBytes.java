@@ -110,9 +110,9 @@ public final class ChangeBytes {
                 throw new IllegalArgumentException(
                         "an entry has version "
                                 + version
-                                + ", and this release knows "
+                                + ", but this release reads "
                                 + VERSION
-                                + "; bring all nodes to the newer release");
+                                + "; upgrade all nodes to the newer release");
             }
             while (in.hasRemaining()) {
                 int kind = in.get();
@@ -128,14 +128,14 @@ public final class ChangeBytes {
                 }
             }
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("an entry ends in the middle of a change", e);
+            throw new IllegalArgumentException("truncated log entry", e);
         }
     }
 
     private static Space space(ByteBuffer in, List<Space> spaces) {
         int number = Byte.toUnsignedInt(in.get());
         if (number > spaces.size()) {
-            throw new IllegalArgumentException("an entry names no space " + number);
+            throw new IllegalArgumentException("an entry refers to unknown space " + number);
         }
         if (number == spaces.size()) {
             spaces.add(new Space(new String(bytes(in), StandardCharsets.US_ASCII)));

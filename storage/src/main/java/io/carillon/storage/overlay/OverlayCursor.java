@@ -179,7 +179,7 @@ final class OverlayCursor implements Cursor {
                     case ON_STORED -> stored;
                 };
         if (key == null) {
-            throw new NoSuchElementException("the cursor stands on no key");
+            throw new NoSuchElementException("the cursor is not positioned on a key");
         }
         return key;
     }

@@ -42,10 +42,9 @@ final class DataDirectory {
             throw new StorageException(
                     "the data directory "
                             + dir
-                            + " can't be made: "
+                            + " can't be created: "
                             + reason(e)
-                            + "; make it and give it to the user that runs this process, or set"
-                            + " another one",
+                            + "; create it with the broker's user as owner, or set another one",
                     e);
         }
         DataDirectory directory = new DataDirectory(dir);
@@ -78,12 +77,12 @@ final class DataDirectory {
         try {
             PrivateFolder.make(db());
         } catch (IOException e) {
-            LOG.debug("{} can't be made: {}", db(), reason(e)); // RocksDB says more
+            LOG.debug("cannot create {}: {}", db(), reason(e)); // RocksDB says more
         }
         if (!PrivateFolder.close(db())) {
             LOG.warn(
-                    "other users of this host may be able to read what is stored in {}: let only"
-                            + " the user of this process into it (chmod 700)",
+                    "other users of this host may be able to read the data in {}: restrict it to the broker's"
+                            + " user (chmod 700)",
                     dir);
         }
     }
@@ -137,8 +136,7 @@ final class DataDirectory {
                             + dir
                             + " can't be written to: "
                             + reason(e)
-                            + "; give it to the user that runs this process and see that the disk"
-                            + " is neither full nor mounted read-only",
+                            + "; make the broker's user its owner, and check that the disk is neither full nor mounted read-only",
                     e);
         }
     }

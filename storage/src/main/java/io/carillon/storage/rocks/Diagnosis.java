@@ -26,7 +26,7 @@ final class Diagnosis {
                             + directory.path()
                             + " is in use by "
                             + directory.claimant()
-                            + "; stop that one, or give this node a data directory of its own",
+                            + "; stop that process, or give this node its own data directory",
                     e);
         }
         return during("open", e);
@@ -41,12 +41,12 @@ final class Diagnosis {
         if (isCorruption(e)) {
             return new StorageException(
                     start
-                            + "its data is damaged ("
+                            + "its data is corrupt ("
                             + detail
                             + damagedLog()
-                            + "); restore the data directory from a backup, or, with replicas"
-                            + " elsewhere, move it away so that the node copies them; a damaged"
-                            + " end of the log can be cut off by starting once with storage.salvage=true",
+                            + "); restore the data directory from a backup or, if other nodes have replicas, move it aside"
+                            + " so that they are rebuilt; to truncate a corrupt write-ahead log, start once with"
+                            + " storage.salvage=true",
                     e);
         }
         if (isDiskFull(e)) {

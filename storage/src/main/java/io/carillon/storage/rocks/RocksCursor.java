@@ -121,7 +121,7 @@ final class RocksCursor implements Cursor {
     private void checkStanding() {
         checkOpen();
         if (!standing) {
-            throw new NoSuchElementException("the cursor stands on no key");
+            throw new NoSuchElementException("the cursor is not positioned on a key");
         }
     }
 }

@@ -47,8 +47,8 @@ class RocksDamageTest {
     void aFlippedByteInTheLogIsRefused() throws IOException {
         DataDir dir = withOneLog();
         DataDir.flipByteInTheMiddle(dir.files("", ".log").getLast());
-        refused(dir, "its data is damaged", "checksum mismatch", ".log", "backup", "salvage");
-        refused(dir, "its data is damaged"); // and the refusal has changed nothing
+        refused(dir, "its data is corrupt", "checksum mismatch", ".log", "backup", "salvage");
+        refused(dir, "its data is corrupt"); // and the refusal has changed nothing
     }
 
     @Test
@@ -65,7 +65,7 @@ class RocksDamageTest {
     void aMissingLogIsRefused() throws IOException {
         DataDir dir = withOneLog();
         Files.delete(dir.files("", ".log").getLast());
-        refused(dir, "its data is damaged");
+        refused(dir, "its data is corrupt");
     }
 
     @Test
@@ -74,7 +74,7 @@ class RocksDamageTest {
         List<Path> logs = dir.files("", ".log");
         assertEquals(4, logs.size());
         DataDir.cutOff(logs.get(logs.size() - 2), 30);
-        refused(dir, "its data is damaged");
+        refused(dir, "its data is corrupt");
     }
 
     @Test
@@ -82,7 +82,7 @@ class RocksDamageTest {
         DataDir dir = withSeveralLogs();
         List<Path> logs = dir.files("", ".log");
         Files.delete(logs.get(logs.size() - 2));
-        refused(dir, "its data is damaged");
+        refused(dir, "its data is corrupt");
     }
 
     @Test
@@ -98,7 +98,7 @@ class RocksDamageTest {
                                 DataDir.numbers(store, DataDir.A);
                             }
                         });
-        assertSays(e, "its data is damaged", table.getFileName().toString());
+        assertSays(e, "its data is corrupt", table.getFileName().toString());
     }
 
     @Test
@@ -106,14 +106,14 @@ class RocksDamageTest {
         DataDir dir = withSeveralLogs();
         Path table = dir.files("", ".sst").getFirst();
         Files.delete(table);
-        refused(dir, "its data is damaged", table.getFileName().toString());
+        refused(dir, "its data is corrupt", table.getFileName().toString());
     }
 
     @Test
     void aDamagedManifestIsRefused() throws IOException {
         DataDir dir = withSeveralLogs();
         DataDir.flipByteInTheMiddle(dir.files("MANIFEST", "").getLast());
-        refused(dir, "its data is damaged");
+        refused(dir, "its data is corrupt");
     }
 
     @Test

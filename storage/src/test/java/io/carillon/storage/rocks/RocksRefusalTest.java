@@ -32,7 +32,7 @@ class RocksRefusalTest {
 
     @Test
     void aDirectoryThatCannotBeMadeIsNamed() {
-        assertSays(refused(Path.of("/proc/carillon")), "/proc/carillon can't be made");
+        assertSays(refused(Path.of("/proc/carillon")), "/proc/carillon can't be created");
     }
 
     @Test

@@ -25,7 +25,7 @@ final class TraceCommandTest {
         @Override
         public void trace(TraceRequest request, StreamObserver<TraceEvent> caller) {
             TraceEvent.Builder event = TraceEvent.newBuilder().setNode("n1");
-            caller.onNext(event.clone().setText("is traced from here on").build());
+            caller.onNext(event.clone().setText("tracing started").build());
             for (String packet : List.of("CONNECT", "SUBSCRIBE", "PUBLISH")) {
                 caller.onNext(
                         event.clone()
@@ -61,7 +61,7 @@ final class TraceCommandTest {
             assertEquals(0, code, out.toString());
             assertEquals(
                     List.of(
-                            "n1 is traced from here on",
+                            "n1 tracing started",
                             "n1 pump · CONNECT",
                             "n1 7 events were dropped because the output could not keep up",
                             "n1 pump · SUBSCRIBE"),

@@ -48,14 +48,14 @@ public final class AnswersFrame implements Frame {
         List<Answer> answers = new ArrayList<>();
         while (in.hasRemaining()) {
             if (in.remaining() < ANSWER_BYTES) {
-                throw new FrameDamaged("an answer is cut short");
+                throw new FrameDamaged("truncated response");
             }
             long id = in.getLong();
             boolean ok = in.get() == 1;
             int bodyBytes = in.getInt();
             if (bodyBytes < 0 || bodyBytes > in.remaining()) {
                 throw new FrameDamaged(
-                        "an answer of " + bodyBytes + " bytes is longer than its frame");
+                        "a response of " + bodyBytes + " bytes is longer than its frame");
             }
             byte[] body = new byte[bodyBytes];
             in.get(body);

@@ -82,10 +82,10 @@ public final class ControlCodec {
                 case FrameType.ACK -> new Ack(in.readLong());
                 case FrameType.BEAT -> new Beat(in.readLong(), in.readLong());
                 case FrameType.AGREED -> new Agreed(in.readLong(), in.readLong());
-                default -> throw new FrameDamaged("a frame of the unknown type " + type);
+                default -> throw new FrameDamaged("unknown frame type " + type);
             };
         } catch (IOException | IllegalArgumentException e) {
-            throw new FrameDamaged("a damaged frame: " + e);
+            throw new FrameDamaged("corrupt frame: " + e);
         }
     }
 

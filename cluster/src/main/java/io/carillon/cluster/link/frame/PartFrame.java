@@ -124,7 +124,7 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
                 return frame;
             }
             if (frame.remaining() <= HEADER_BYTES) {
-                throw new FrameDamaged("a part without content");
+                throw new FrameDamaged("empty frame fragment");
             }
             frame.get();
             int length = frame.getInt();
@@ -132,13 +132,13 @@ public record PartFrame(Frame whole, int from, int to) implements Frame {
             if (whole == null) {
                 if (length < 1 || length > bytesMax) {
                     throw new FrameDamaged(
-                            "a frame of " + length + " bytes; at most " + bytesMax + " are taken");
+                            "a frame of " + length + " bytes exceeds the limit of " + bytesMax);
                 }
                 whole = ByteBuffer.allocate(length);
                 open = whole;
             }
             if (length != whole.capacity() || frame.remaining() > whole.remaining()) {
-                throw new FrameDamaged("a part of another frame than the one that has begun");
+                throw new FrameDamaged("a fragment does not belong to the current frame");
             }
             whole.put(frame);
             if (whole.hasRemaining()) {

@@ -51,14 +51,14 @@ final class AcceptedStream implements PeerConnection {
 
             @Override
             public void onHalfClose() {
-                end.ended("it has closed the connection");
+                end.ended("the peer closed the connection");
                 connection.finish(Status.OK);
             }
 
             @Override
             public void onCancel() {
                 connection.closed = true;
-                end.ended("the connection has broken");
+                end.ended("the connection was lost");
             }
         };
     }

@@ -62,7 +62,7 @@ final class Credentials {
                             AdvancedTlsX509TrustManager.Verification.CERTIFICATE_ONLY_VERIFICATION)
                     .build();
         } catch (CertificateException e) {
-            throw new LinkException("this Java cannot check certificates: " + e.getMessage(), e);
+            throw new LinkException("this JVM cannot verify certificates: " + e.getMessage(), e);
         }
     }
 

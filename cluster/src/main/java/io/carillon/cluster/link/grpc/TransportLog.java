@@ -46,8 +46,8 @@ final class TransportLog extends Handler {
             return;
         }
         LOG.warn(
-                "somebody who dialled cluster.peerBind was not understood ({} more since the last"
-                        + " line): {}",
+                "a connection to cluster.peerBind failed; check that cluster.tls matches on all nodes ({}"
+                        + " similar failures suppressed): {}",
                 unsaid,
                 StreamEnd.innermost(cause));
         said = true;

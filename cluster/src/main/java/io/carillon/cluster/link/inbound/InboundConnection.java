@@ -110,8 +110,8 @@ public final class InboundConnection implements PeerConnection.Listener {
                 take(to, whole);
             }
         } catch (FrameDamaged e) {
-            LOG.warn("{} sends what makes no sense: {}", connection.remote(), e.getMessage());
-            close("it sends what makes no sense");
+            LOG.warn("protocol error from {}: {}", connection.remote(), e.getMessage());
+            close("protocol error");
         }
         read();
     }
@@ -138,7 +138,7 @@ public final class InboundConnection implements PeerConnection.Listener {
     @Override
     public void closed(String reason) {
         if (!closed) {
-            LOG.debug("{} has closed: {}", connection.remote(), reason);
+            LOG.debug("{} closed the connection: {}", connection.remote(), reason);
             end();
         }
     }
@@ -146,7 +146,7 @@ public final class InboundConnection implements PeerConnection.Listener {
     /** Ends the connection. */
     public void close(String reason) {
         if (!closed) {
-            LOG.debug("the connection of {} is closed: {}", connection.remote(), reason);
+            LOG.debug("closed the connection from {}: {}", connection.remote(), reason);
             end();
             connection.close(null);
         }
@@ -173,7 +173,7 @@ public final class InboundConnection implements PeerConnection.Listener {
         if (!reading) {
             silence.broken(); // it is not listened to
         } else if (silence.beat()) {
-            close("it says nothing");
+            close("read timed out");
             return;
         }
         Receiver from = receiver;
@@ -188,14 +188,14 @@ public final class InboundConnection implements PeerConnection.Listener {
             case Hello hello when receiver == null -> hello(hello);
             case Refusal refusal -> {
                 context.refusals().tell(refusal, connection.remote(), true);
-                close("it refuses this node");
+                close("the peer rejected this node");
             }
             case Beat beat when receiver != null -> {
                 lastBeat = beat;
                 answerBeat();
             }
             case Hello _, Welcome _, Ack _, Beat _, Agreed _ ->
-                    throw new FrameDamaged("a frame out of place: " + control);
+                    throw new FrameDamaged("unexpected frame: " + control);
         }
     }
 
@@ -281,7 +281,7 @@ public final class InboundConnection implements PeerConnection.Listener {
         }
         LinkSettings settings = context.settings();
         if (answers.bytes() > settings.keptBytesMax() + settings.bodyBytesMax()) {
-            close("it does not take its answers");
+            close("the peer is not reading responses");
         }
     }
 

@@ -82,7 +82,7 @@ public final class Receiver {
         attempt = nextAttempt;
         quietMillis = 0;
         if (former != null) {
-            former.close("there is a later one");
+            former.close("replaced by a newer connection");
         }
     }
 
@@ -97,7 +97,7 @@ public final class Receiver {
         InboundConnection former = connection;
         connection = null;
         if (former != null) {
-            former.close("node " + identity.node() + " has started anew");
+            former.close("node " + identity.node() + " has restarted");
         }
     }
 
@@ -139,7 +139,10 @@ public final class Receiver {
             handler.received(batch);
         } catch (RuntimeException e) {
             // Else one bad message would stop all that comes after it.
-            LOG.error("a batch of node {} failed and is dropped", identity.node(), e);
+            LOG.error(
+                    "dropping a batch from node {} that could not be processed",
+                    identity.node(),
+                    e);
             batch.done();
         }
     }

@@ -40,11 +40,10 @@ public final class Answers {
                         ? answer
                         : Answer.refusal(
                                 answer.id(),
-                                "the answer has "
+                                "a response of "
                                         + answer.body().length
-                                        + " bytes, at most "
-                                        + bodyBytesMax
-                                        + " go to a peer");
+                                        + " bytes exceeds the peer limit of "
+                                        + bodyBytesMax);
         queue.add(fitting);
         bytes.addAndGet(cost(fitting));
         if (asked.compareAndSet(false, true)) {

@@ -84,14 +84,14 @@ public final class MessagesFrame implements Frame {
      */
     public static Read read(ByteBuffer in, long received) throws FrameDamaged {
         if (in.remaining() < Long.BYTES) {
-            throw new FrameDamaged("a frame of messages is cut short");
+            throw new FrameDamaged("truncated message frame");
         }
         long firstKept = in.getLong();
         long next = firstKept;
         List<Message> fresh = new ArrayList<>();
         while (in.hasRemaining()) {
             if (in.remaining() < MESSAGE_BYTES) {
-                throw new FrameDamaged("a message is cut short");
+                throw new FrameDamaged("truncated message");
             }
             byte type = in.get();
             byte kind = in.get();
@@ -106,17 +106,17 @@ public final class MessagesFrame implements Frame {
                 }
                 case QUESTION -> {
                     if (in.remaining() < Long.BYTES) {
-                        throw new FrameDamaged("a call is cut short");
+                        throw new FrameDamaged("truncated request");
                     }
                     long id = in.getLong();
                     fresh.add(new Message.Asked(kind, body(in, bodyBytes), id));
                 }
-                default -> throw new FrameDamaged("a message of the unknown class " + type);
+                default -> throw new FrameDamaged("unknown message class " + type);
             }
         }
         if (next > firstKept && firstKept > received + 1) {
             throw new FrameDamaged(
-                    "kept messages "
+                    "reliable messages "
                             + (received + 1)
                             + " to "
                             + (firstKept - 1)

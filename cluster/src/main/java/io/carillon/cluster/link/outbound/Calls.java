@@ -58,7 +58,7 @@ public final class Calls {
 
     void limit(Call call, long timeoutMillis) {
         if (!call.isFinished()) {
-            String why = "no answer within " + timeoutMillis + " ms";
+            String why = "no response within " + timeoutMillis + " ms";
             call.endsBy(
                     loop.schedule(timeoutMillis, () -> fail(call, CallFailed.Reason.TIMEOUT, why)));
         }

@@ -121,7 +121,7 @@ final class OutboundConnection implements PeerConnection.Listener {
                 read(whole);
             }
         } catch (FrameDamaged e) {
-            owner.lost("it sends what makes no sense: " + e.getMessage());
+            owner.lost("protocol error: " + e.getMessage());
         }
         if (connection != null) {
             connection.request();
@@ -145,7 +145,7 @@ final class OutboundConnection implements PeerConnection.Listener {
             case Agreed agreed when up -> owner.agreed(agreed);
             case Refusal refusal -> owner.refused(refusal);
             case Hello _, Welcome _, Ack _, Beat _, Agreed _ ->
-                    throw new FrameDamaged("a frame out of place: " + control);
+                    throw new FrameDamaged("unexpected frame: " + control);
         }
     }
 

@@ -160,7 +160,7 @@ final class SendQueue {
                     calls.fail(
                             question.call(),
                             CallFailed.Reason.REFUSED,
-                            "it takes at most " + bodyBytesMax + " bytes");
+                            "the peer accepts at most " + bodyBytesMax + " bytes");
         }
         aside.accept(message);
     }

@@ -122,9 +122,9 @@ public final class Sender implements OutboundConnection.Owner {
         state = State.GIVEN_UP;
         outbox.close();
         hangUp(null);
-        calls.failSent("it was given up");
+        calls.failSent("the link was abandoned");
         if (wasUp) {
-            context.listener().down(peer, "it was given up");
+            context.listener().down(peer, "the link was abandoned");
         }
         outflow.settle();
         handBack();
@@ -189,9 +189,8 @@ public final class Sender implements OutboundConnection.Owner {
         if (!toldTooLarge) {
             toldTooLarge = true;
             LOG.warn(
-                    "a message of {} bytes for {} is not sent, nor are others of that size: it"
-                            + " takes at most {}, being of an earlier release; upgrade it, or raise its"
-                            + " mqtt.maxPacketSize",
+                    "cannot send messages of {} bytes to {}: it runs an earlier release that accepts at most {};"
+                            + " upgrade it, or raise its mqtt.maxPacketSize",
                     message.body().length,
                     described(),
                     limit.bytesMax());
@@ -208,12 +207,12 @@ public final class Sender implements OutboundConnection.Owner {
             case GIVEN_UP -> {}
             case DIALLING -> {
                 if (isSilent()) {
-                    lost("it does not answer");
+                    lost("the peer is not responding");
                 }
             }
             case UP -> {
                 if (isSilent()) {
-                    lost("it says nothing for " + context.settings().silenceMillisMax() + " ms");
+                    lost("nothing received for " + context.settings().silenceMillisMax() + " ms");
                 } else {
                     beatWhileUp();
                 }
@@ -312,7 +311,7 @@ public final class Sender implements OutboundConnection.Owner {
             // It was forgotten there how far it got.
             series = context.numbers().incrementAndGet();
             handBack();
-            lost("it does not know what it has received");
+            lost("the peer reported an invalid receive position");
             return;
         }
         known = now;
@@ -340,7 +339,7 @@ public final class Sender implements OutboundConnection.Owner {
     }
 
     private void refused() {
-        disconnected("it and this node refuse each other", redial::afterRefusal);
+        disconnected("the handshake was rejected", redial::afterRefusal);
     }
 
     @Override
@@ -358,18 +357,17 @@ public final class Sender implements OutboundConnection.Owner {
         dialAgain.run();
         if (wasUp) {
             toldUnreachable = true;
-            LOG.warn("{} is not connected any more, and tried again: {}", described(), reason);
+            LOG.warn("lost the connection to {}, reconnecting: {}", described(), reason);
             if (limit.lost()) {
                 LOG.warn(
-                        "{} has broken the connection at a large message: it gets none above"
-                                + " {} bytes from now on",
+                        "{} closed the connection on a large message; limiting messages to it to {} bytes",
                         described(),
                         limit.bytesMax());
             }
             context.listener().down(peer, reason);
         } else if (!toldUnreachable) {
             toldUnreachable = true;
-            LOG.warn("{} is not reached, and tried again: {}", described(), reason);
+            LOG.warn("cannot reach {}, retrying: {}", described(), reason);
         }
     }
 

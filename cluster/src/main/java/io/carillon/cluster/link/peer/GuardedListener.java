@@ -35,7 +35,7 @@ public record GuardedListener(PeerListener listener) implements PeerListener {
         try {
             call.run();
         } catch (RuntimeException e) {
-            LOG.error("what was told about node {} was not taken", peer, e);
+            LOG.error("a listener failed to handle an event for node {}", peer, e);
         }
     }
 }

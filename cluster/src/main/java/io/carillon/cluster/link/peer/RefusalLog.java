@@ -38,7 +38,7 @@ public final class RefusalLog {
     public // one writer, the loop
     void tell(Refusal refusal, String remote, boolean byPeer) {
         String text = refusal.text();
-        String way = byPeer ? "refuses this node" : "is refused";
+        String way = byPeer ? "rejected this node" : "is rejected";
         if (refusal.reason() == Reason.STALE) {
             LOG.debug("{} {}: {}", remote, way, text);
             return;

@@ -32,12 +32,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Bootstrap {
     private static final String LOST =
-            "this node founded the cluster, but its data directory lacks the bootstrap record: it was"
-                    + " damaged or restored in part. Remove it whole, so that the node joins anew";
+            "this node is an initial member, but its data directory lacks the bootstrap record: it is"
+                    + " corrupt or was partly restored. Delete the whole directory so that the node joins as a new member";
 
     private static final String TO_KEEP_IT =
-            "; to keep what is in it, let that node run alone (cluster.enabled: false) and connect"
-                    + " it by a bridge";
+            "; to keep that data, run the node standalone (cluster.enabled: false) and connect it with a bridge";
 
     private final BootstrapRules rules;
     private final NodePlacement self;
@@ -87,7 +86,7 @@ public final class Bootstrap {
             }
             if (!status.from().equals(self.voter())) {
                 refusal =
-                        "the data directory is that of %s, this is %s: give each node its own"
+                        "the data directory belongs to %s, but this is %s: give each node its own"
                                 .formatted(status.from(), self.voter());
             }
         }
@@ -175,8 +174,7 @@ public final class Bootstrap {
         }
         if (withData.size() > 1 && withData.contains(self.voter())) {
             refusal =
-                    "these nodes have data of their own, from when they ran alone, and a cluster"
-                            + " begins with that of one: "
+                    "several nodes have standalone data, but a cluster can be bootstrapped from only one: "
                             + withData.stream().map(Voter::node).toList()
                             + ". Start all but one of them with an empty node.dataDir"
                             + TO_KEEP_IT;
@@ -202,9 +200,9 @@ public final class Bootstrap {
     }
 
     private static String hasItsOwn(BootstrapRecord bootstrapRecord) {
-        return "this node has data of its own, from when it ran alone, and the cluster "
+        return "this node has standalone data, but the cluster "
                 + bootstrapRecord.cluster()
-                + " has begun without it: start this node with an empty node.dataDir"
+                + " was bootstrapped without it: start this node with an empty node.dataDir"
                 + TO_KEEP_IT;
     }
 
@@ -219,12 +217,12 @@ public final class Bootstrap {
             return refusal == null && keep(theirs, true);
         }
         if (mismatch == null && !theirs.isFounder(self.voter())) {
-            mismatch = "others found the cluster, this node joins it then";
+            mismatch = "waiting for the initial members to bootstrap the cluster";
         }
         if (mismatch == null && !rules.areThoseOf(theirs)) {
             mismatch =
-                    "it has other founders or replicas than this node is configured for:"
-                            + " make cluster.size and cluster.replicas the same on all nodes";
+                    "its initial members or replication factor differ from this node's configuration: make"
+                            + " cluster.size and cluster.replicas the same on all nodes";
         }
         if (mismatch != null) {
             complain(other.from(), mismatch);
@@ -232,11 +230,10 @@ public final class Bootstrap {
         }
         if (hides(theirs)) {
             refusal =
-                    "this node has data of its own, from when it ran alone, and "
+                    "this node has standalone data, but "
                             + other.from().node()
-                            + " founds the cluster without it, as releases before this one do."
-                            + " Nothing is stored yet: stop all nodes, remove the data directories"
-                            + " of the others, and start all with this release";
+                            + " runs an earlier release and is bootstrapping the cluster without it. Nothing is stored"
+                            + " yet: stop all nodes, remove the data directories of the others, and start all with this release";
             return false;
         }
         return hold(theirs, other.from());
@@ -258,7 +255,7 @@ public final class Bootstrap {
             if (mine.isFounder(other.from())) {
                 complain(
                         other.from(),
-                        "two foundings met and neither can complete; nothing is stored yet: stop"
+                        "two concurrent bootstraps conflict and neither can complete; nothing is stored yet: stop"
                                 + " the nodes, remove their data directories and start again");
             }
             return false;
@@ -269,7 +266,7 @@ public final class Bootstrap {
             return refusal == null && keep(theirs, true);
         }
         refusal =
-                "%s belongs to a cluster of the name %s that this node did not found: stop this"
+                "%s belongs to a cluster named %s that this node did not bootstrap: stop this"
                                 .formatted(other.from(), rules.cluster())
                         + " node, and remove its data directory if it is to join that cluster";
         return true;

@@ -59,7 +59,10 @@ public final class BootstrapCodec {
             int version = in.readByte();
             if (version != VERSION) {
                 throw new IllegalArgumentException(
-                        "a founding of version " + version + "; this release reads " + VERSION);
+                        "bootstrap record has version "
+                                + version
+                                + "; this release reads "
+                                + VERSION);
             }
             Voter from = Voter.readFrom(in);
             boolean founded = in.readBoolean();
@@ -67,7 +70,7 @@ public final class BootstrapCodec {
             boolean hasData = in.available() > 0 && in.readBoolean();
             return new BootstrapStatus(from, bootstrapRecord, founded, hasData);
         } catch (IOException | IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("a founding that is cut off or damaged", e);
+            throw new IllegalArgumentException("truncated or corrupt bootstrap record", e);
         }
     }
 

@@ -96,13 +96,13 @@ public final class BootstrapLoop {
         switch (bootstrap.state()) {
             case BootstrapState.Founded(BootstrapRecord bootstrapRecord) -> {
                 LOG.info(
-                        "the cluster {} is founded, {}",
+                        "cluster {} is bootstrapped, ID {}",
                         bootstrapRecord.cluster(),
                         bootstrapRecord.id());
                 founded.complete(bootstrapRecord);
             }
             case BootstrapState.Refused(String reason) -> {
-                LOG.error("this node can't be of the cluster: {}", reason);
+                LOG.error("this node cannot join the cluster: {}", reason);
                 founded.completeExceptionally(new IllegalStateException(reason));
             }
             case BootstrapState.Waiting(String reason) -> {

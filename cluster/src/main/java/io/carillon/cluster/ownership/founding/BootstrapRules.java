@@ -30,11 +30,14 @@ public record BootstrapRules(
             throw new IllegalArgumentException(
                     "a shard has 1, 2, 3 or 5 replicas, not "
                             + replicas
-                            + ": set cluster.replicas, to 3 unless you know why");
+                            + ": set cluster.replicas (3 is recommended)");
         }
         if (!founders.isEmpty() && founders.size() != size) {
             throw new IllegalArgumentException(
-                    "name all " + size + " founders of the cluster or none, not " + founders);
+                    "list all "
+                            + size
+                            + " initial members of the cluster or none, not "
+                            + founders);
         }
     }
 

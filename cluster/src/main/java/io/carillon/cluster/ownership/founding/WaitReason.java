@@ -27,21 +27,21 @@ final class WaitReason {
         List<NodeId> leftOut =
                 withData.stream().map(Voter::node).filter(node -> !rules.mayFound(node)).toList();
         if (!leftOut.isEmpty()) {
-            return "%s has data of its own and can't found the cluster: name it in cluster.founders"
+            return "%s has standalone data but is not an initial member: add it to cluster.founders"
                     .formatted(leftOut.getFirst());
         }
         if (withData.size() > 1) {
-            return "more than one node has data of its own, and a cluster begins with that of one: "
+            return "several nodes have standalone data, but a cluster can be bootstrapped from only one: "
                     + withData.stream().map(Voter::node).toList();
         }
         if (founders.size() < rules.size()) {
             List<NodeId> names = rules.founders().stream().sorted().toList();
-            return "founding the cluster needs %d nodes%s; these are here: %s"
+            return "bootstrapping the cluster needs %d nodes%s; present: %s"
                     .formatted(rules.size(), names.isEmpty() ? "" : " of " + names, names(visible));
         }
         return silent.isEmpty()
-                ? "waits for " + founders.getFirst().node() + " to found the cluster"
-                : "waits for a word of " + names(silent);
+                ? "waiting for " + founders.getFirst().node() + " to bootstrap the cluster"
+                : "waiting for the bootstrap status of " + names(silent);
     }
 
     /** Before the bootstrap record is in force. */
@@ -52,8 +52,7 @@ final class WaitReason {
                         .filter(voter -> !holders.contains(voter))
                         .map(Voter::toString)
                         .collect(Collectors.joining(", "));
-        return "founding the cluster waits until these have stored its bootstrap record: "
-                + missing;
+        return "waiting for these nodes to store the bootstrap record: " + missing;
     }
 
     private static List<NodeId> names(Collection<NodePlacement> homes) {

@@ -49,12 +49,15 @@ public final class ScalingNoticeCodec {
             int version = in.readByte();
             if (version != VERSION) {
                 throw new IllegalArgumentException(
-                        "a notice of version " + version + "; this release reads " + VERSION);
+                        "scaling notice has version "
+                                + version
+                                + "; this release reads "
+                                + VERSION);
             }
             ScalingRequest asked = new ScalingRequest(in.readBoolean(), read(in));
             return new ScalingNotice(asked, in.readBoolean(), read(in));
         } catch (IOException e) {
-            throw new IllegalArgumentException("a notice that ends early", e);
+            throw new IllegalArgumentException("truncated scaling notice", e);
         }
     }
 

@@ -54,10 +54,9 @@ final class GenerationNotices {
         }
         refused = recovered;
         LOG.error(
-                "{} was recovered by hand, as generation {}, without what this node has of it ({})."
-                        + " This node's copy is kept and not used; it is dropped once the shard"
-                        + " gets a voter here. To look for what is missing there, stop this node"
-                        + " and copy its data directory before",
+                "{} was force-recovered as generation {} without this node's replica ({}). The replica is"
+                        + " kept unused until the shard is assigned to this node again, then deleted. To salvage"
+                        + " missing data, stop this node and copy its data directory before that",
                 shard,
                 recovered.recovered(),
                 status);

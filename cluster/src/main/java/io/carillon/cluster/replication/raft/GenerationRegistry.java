@@ -81,11 +81,12 @@ final class GenerationRegistry {
                     ask(from, shard, generation);
                 }
                 case GenerationMessage.Ask ask ->
-                        LOG.debug("{} asks for {}, which is not here", from, shard);
+                        LOG.debug(
+                                "{} requested {}, which has no replica on this node", from, shard);
                 case GenerationMessage.Notice notice -> hear(shard, notice.generation());
             }
         } catch (IllegalArgumentException e) {
-            LOG.warn("a frame of {} about {} is ignored: {}", from, shard, e.getMessage());
+            LOG.warn("ignoring a frame from {} for {}: {}", from, shard, e.getMessage());
         }
     }
 

@@ -92,7 +92,7 @@ final class HeldShards<R> {
         }
         GroupConfiguration generation = stored == null ? generation(shard) : stored.generation();
         if (generation == null) {
-            throw new IllegalStateException("nobody said who has replicas of " + shard);
+            throw new IllegalStateException("no replica assignment for " + shard);
         }
         if (!generation.names(self)) {
             throw new IllegalStateException(

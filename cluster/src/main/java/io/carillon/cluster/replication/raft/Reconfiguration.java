@@ -183,7 +183,7 @@ final class Reconfiguration<R> {
         try {
             message = GenerationMessage.read(frame);
         } catch (IllegalArgumentException e) {
-            LOG.warn("{} ignores a frame of {}: {}", shard, from, e.getMessage());
+            LOG.warn("{}: ignoring a frame from {}: {}", shard, from, e.getMessage());
             return;
         }
         switch (message) {
@@ -236,9 +236,9 @@ final class Reconfiguration<R> {
             }
             return;
         }
-        LOG.info("{} has other voters, as {} says: {}", shard, from, heard);
+        LOG.info("{}: {} reports a new replica set: {}", shard, from, heard);
         boolean leftBehind = heard.recovered() > current.generation().number();
-        stopReplicas(shard + " has other voters now");
+        stopReplicas(shard + " has a new replica set");
         if (leftBehind && !heard.names(self)) {
             talk.leftOut(heard, current.status());
             return;
@@ -310,7 +310,7 @@ final class Reconfiguration<R> {
      * and is filled there. The old group keeps its vote until the next generation is in force.
      */
     private void goOnEmpty(GroupConfiguration next) {
-        LOG.info("{} goes on in generation {} without a state", shard, next.number());
+        LOG.info("{}: joining generation {} with an empty replica", shard, next.number());
         if (former != null) {
             former.abandon();
         }
@@ -326,7 +326,8 @@ final class Reconfiguration<R> {
             return; // the state is the next generation's
         }
         LOG.error(
-                "{}: its state here is void and is filled anew, since {}. It had: {}",
+                "{}: the local replica has diverged and will be rebuilt from the leader, because {}."
+                        + " Previous state: {}",
                 shard,
                 why,
                 current.status());

@@ -207,8 +207,8 @@ class GrpcLinksTest {
             }
             assertEquals(
                     1,
-                    (first.contains("refuses this node") ? 1 : 0)
-                            + (second.contains("refuses this node") ? 1 : 0));
+                    (first.contains("rejected this node") ? 1 : 0)
+                            + (second.contains("rejected this node") ? 1 : 0));
             assertTrue(a.events.isEmpty());
         }
     }

@@ -36,12 +36,12 @@ class BootstrapTest {
     @Test
     void allHaveToBeThereAndToHaveIt() {
         meet(a, b);
-        assertReason(a, "needs 3 nodes; these are here: [node-0, node-1]");
+        assertReason(a, "needs 3 nodes; present: [node-0, node-1]");
         seeAll(a, b, c);
         a.hear(b.status());
-        assertReason(a, "waits for a word of [node-2]");
+        assertReason(a, "waiting for the bootstrap status of [node-2]");
         assertTrue(a.hear(c.status())); // draws
-        assertReason(a, "until these have stored its bootstrap record: node-1");
+        assertReason(a, "for these nodes to store the bootstrap record: node-1");
         assertTrue(b.hear(a.status()));
         assertTrue(c.hear(a.status()));
         a.hear(b.status());
@@ -190,8 +190,8 @@ class BootstrapTest {
         b.ranAlone();
         c.ranAlone();
         meet(a, b, c);
-        assertRefused(b, "a cluster begins with that of one: [node-1, node-2]. Start all but one");
-        assertRefused(c, "a cluster begins with that of one: [node-1, node-2]. Start all but one");
+        assertRefused(b, "can be bootstrapped from only one: [node-1, node-2]. Start all but one");
+        assertRefused(c, "can be bootstrapped from only one: [node-1, node-2]. Start all but one");
         assertReason(a, "[node-1, node-2]");
         assertNull(a.status().bootstrapRecord());
     }
@@ -202,7 +202,7 @@ class BootstrapTest {
         FoundingNode d = node(3, RULES);
         d.ranAlone();
         d.hear(a.status());
-        assertRefused(d, "has begun without it: start this node with an empty node.dataDir");
+        assertRefused(d, "was bootstrapped without it: start this node with an empty node.dataDir");
         assertNull(d.status().bootstrapRecord());
     }
 
@@ -214,7 +214,8 @@ class BootstrapTest {
         a.hear(c.status());
         b.ranAlone();
         b.hear(a.status());
-        assertRefused(b, "node-0 founds the cluster without it");
+        assertRefused(
+                b, "node-0 runs an earlier release and is bootstrapping the cluster without it");
         assertNull(b.status().bootstrapRecord());
         assertNull(a.founded());
     }
@@ -226,7 +227,7 @@ class BootstrapTest {
         FoundingNode[] nodes = {node(0, two), node(1, two), node(2, two)};
         nodes[2].ranAlone();
         meet(nodes);
-        assertReason(nodes[0], "node-2 has data of its own and can't found the cluster: name it");
+        assertReason(nodes[0], "node-2 has standalone data but is not an initial member: add it");
     }
 
     @Test

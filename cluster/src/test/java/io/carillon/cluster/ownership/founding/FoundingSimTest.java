@@ -91,7 +91,11 @@ class FoundingSimTest {
         } else {
             assertTrue(
                     sim.nodes().stream()
-                            .anyMatch(node -> node.state().toString().contains("two foundings")),
+                            .anyMatch(
+                                    node ->
+                                            node.state()
+                                                    .toString()
+                                                    .contains("two concurrent bootstraps")),
                     () -> sim.nodes().stream().map(FoundingNode::state).toList().toString());
         }
     }

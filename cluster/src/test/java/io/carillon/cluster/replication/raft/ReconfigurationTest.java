@@ -302,8 +302,8 @@ class ReconfigurationTest {
         GroupConfiguration now = five.generation();
         List<Voter> spare = TestGroup.voters(five.nodes.subList(3, 5));
         Voter self = new Voter(leader.id, leader.log.disk());
-        refused(leader, now.next(List.of(self, spare.get(0), spare.get(1))), "have to be");
-        refused(leader, now.next(now.voters()), "these voters already");
+        refused(leader, now.next(List.of(self, spare.get(0), spare.get(1))), "are required");
+        refused(leader, now.next(now.voters()), "already has this replica set");
         refused(leader, new GroupConfiguration(3, spare), "does not follow on");
         refused(other(leader), now.next(List.of(self)), "not led by this node");
         append("a");

@@ -39,9 +39,8 @@ public final class AcceptGuard extends ChannelInboundHandlerAdapter {
                         TimeUnit.MILLISECONDS);
         if (line.isDue()) {
             LOG.warn(
-                    "listener {} cannot accept connections: {}; it pauses for a second after each"
-                            + " failure. If files are the cause, raise the limit of open files"
-                            + " (ulimit -n) or lower mqtt.maxConnections",
+                    "listener {} cannot accept connections: {}; retrying every second. If file descriptors are"
+                            + " exhausted, raise the limit of open files (ulimit -n) or lower mqtt.maxConnections",
                     listener,
                     cause.getMessage());
         }

@@ -62,8 +62,8 @@ final class AddressQuota {
     private void tell(Network group) {
         if (line.isDue()) {
             LOG.warn(
-                    "{} has {} connections and gets no more (mqtt.maxConnectionsPerAddress); for a"
-                            + " minute nothing is said of others",
+                    "{} has reached its limit of {} connections (mqtt.maxConnectionsPerAddress); similar"
+                            + " messages are suppressed for a minute",
                     group,
                     connectionsMax);
         }

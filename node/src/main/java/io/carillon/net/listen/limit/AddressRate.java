@@ -45,8 +45,8 @@ public final class AddressRate {
         boolean admitted = admits(address, System.nanoTime());
         if (!admitted && line.isDue()) {
             LOG.warn(
-                    "{} connects more often than mqtt.connectionRate allows, and is closed at once;"
-                            + " for a minute nothing is said of others",
+                    "{} exceeds mqtt.connectionRate, so its new connections are closed; similar messages are"
+                            + " suppressed for a minute",
                     groups.of(address));
         }
         return admitted;

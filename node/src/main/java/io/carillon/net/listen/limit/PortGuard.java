@@ -45,9 +45,7 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
     public PortGuard(String port, LongAdder refusals) {
         this.port = port;
         this.refusals = refusals;
-        this.waiting =
-                new WaitingConnections(
-                        "connections to " + port + " over which nobody has shown who it is");
+        this.waiting = new WaitingConnections("unauthenticated connections to " + port);
     }
 
     @Override
@@ -58,8 +56,8 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
             connection.unsafe().closeForcibly(); // it has no event loop yet
             if (line.isDue()) {
                 LOG.warn(
-                        "there are {} connections to {}, and no more are accepted; for a minute"
-                                + " nothing is said of others",
+                        "reached the limit of {} connections to {}, rejecting new ones; similar messages are"
+                                + " suppressed for a minute",
                         CONNECTIONS_MAX,
                         port);
             }
@@ -125,8 +123,8 @@ public final class PortGuard extends ChannelInboundHandlerAdapter {
             context.close();
             if (line.isDue()) {
                 LOG.warn(
-                        "{} has sent more than {} bytes to {} without showing who it is, and is"
-                                + " closed; for a minute nothing is said of others",
+                        "disconnected {}, which sent more than {} bytes to {} without authenticating; similar"
+                                + " messages are suppressed for a minute",
                         connection.remoteAddress(),
                         NEWCOMER_BYTES_MAX,
                         port);

@@ -72,8 +72,8 @@ public final class WaitingConnections {
         channel.pipeline().firstContext().close();
         if (line.isDue()) {
             LOG.warn(
-                    "there are more than {} {}, most of them from {}: those are closed; for a"
-                            + " minute nothing is said of others",
+                    "more than {} {}: closing those from {}, which has the most; similar messages are suppressed"
+                            + " for a minute",
                     CONNECTIONS_MAX,
                     described,
                     from);

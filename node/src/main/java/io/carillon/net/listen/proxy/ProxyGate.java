@@ -47,8 +47,8 @@ public final class ProxyGate {
         refusals.increment();
         if (strangers.isDue()) {
             LOG.warn(
-                    "listener {} refused {}: it is in none of listeners.{}.proxy.networks, from where"
-                            + " alone clients come; for a minute nothing is said of others",
+                    "listener {} rejected {}: it is not a trusted proxy in listeners.{}.proxy.networks; similar"
+                            + " messages are suppressed for a minute",
                     listener,
                     ClientAddress.text(channel.remoteAddress()),
                     listener);
@@ -74,8 +74,7 @@ public final class ProxyGate {
         refusals.increment();
         if (headers.isDue()) {
             LOG.warn(
-                    "listener {} closed a connection of the proxy {}: {}; for a minute nothing is"
-                            + " said of others",
+                    "listener {} closed a connection from proxy {}: {}; similar messages are suppressed for a minute",
                     listener,
                     ClientAddress.text(channel.remoteAddress()),
                     cause);

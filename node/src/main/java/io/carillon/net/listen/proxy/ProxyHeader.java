@@ -33,7 +33,8 @@ final class ProxyHeader extends HAProxyMessageDecoder {
             byte first = bytes.getByte(bytes.readerIndex());
             if (first != VERSION_1 && first != VERSION_2) {
                 ReferenceCountUtil.release(message);
-                context.fireExceptionCaught(new HAProxyProtocolException("no PROXY header came"));
+                context.fireExceptionCaught(
+                        new HAProxyProtocolException("no PROXY header received"));
                 return;
             }
         }

@@ -78,7 +78,7 @@ final class ProxyHeaderOutcome extends ChannelInboundHandlerAdapter {
         try {
             keep(context.channel(), header);
         } catch (IllegalArgumentException | CharacterCodingException _) {
-            refuse(context, "its PROXY header names a client that can't be");
+            refuse(context, "its PROXY header has an invalid client address");
             return;
         }
         opened.run();

@@ -225,7 +225,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
             boolean patient = !session.isConfirmed() && unused.size() < UNUSED_MAX / 2;
             if (now(context) - session.unusedSince()
                     > (patient ? HANDSHAKE_NANOS_MAX : UNUSED_NANOS_MAX)) {
-                end(context, each.getKey(), session, "no client uses it");
+                end(context, each.getKey(), session, "the session is unused");
                 continue;
             }
             try {
@@ -242,7 +242,7 @@ public final class DtlsGate extends ChannelDuplexHandler {
             InetSocketAddress client,
             DtlsSession session,
             String cause) {
-        LOG.debug("listener {} ends DTLS with {}: {}", listener, client, cause);
+        LOG.debug("listener {} closed the DTLS session with {}: {}", listener, client, cause);
         sessions.remove(client, session);
         unused.remove(client, session);
         session.close();

@@ -46,7 +46,7 @@ final class Revocation {
             return factory;
         } catch (GeneralSecurityException e) {
             throw new TlsException(
-                    "the authorities of clients cannot be used with revocation lists: "
+                    "the client CA certificates cannot be used with revocation lists: "
                             + e.getMessage(),
                     e);
         }

@@ -137,7 +137,7 @@ public final class TlsContext implements AutoCloseable {
             material = read;
             expiry = read.expiry();
             LOG.info(
-                    "listener {} has read its certificate anew: it is valid until {}",
+                    "listener {} reloaded its certificate, valid until {}",
                     listener,
                     read.expiry());
             warn(read);
@@ -145,7 +145,7 @@ public final class TlsContext implements AutoCloseable {
             return null;
         } catch (TlsException e) {
             LOG.error(
-                    "listener {} keeps its old certificate, the new files are no good: {}",
+                    "listener {} keeps its old certificate because the new files are invalid: {}",
                     listener,
                     e.getMessage());
             return e.getMessage();

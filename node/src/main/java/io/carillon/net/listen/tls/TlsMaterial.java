@@ -61,7 +61,7 @@ public record TlsMaterial(
             warnUnlessValid("the certificate of ", each, now, warnings);
         }
         for (X509Certificate each : clientCas) {
-            warnUnlessValid("the client authority ", each, now, warnings);
+            warnUnlessValid("the client CA ", each, now, warnings);
         }
         for (X509CRL each : revoked) {
             Date next = each.getNextUpdate();
@@ -69,9 +69,9 @@ public record TlsMaterial(
                 warnings.add(
                         "the revocation list of "
                                 + each.getIssuerX500Principal()
-                                + " was to be replaced by "
+                                + " expired at "
                                 + next.toInstant()
-                                + "; its clients are refused until there is a newer one");
+                                + "; clients of that CA are rejected until it is replaced");
             }
         }
         return warnings;
@@ -96,7 +96,7 @@ public record TlsMaterial(
                     subject
                             + " is not valid before "
                             + certificate.getNotBefore().toInstant()
-                            + "; is this machine's clock right?");
+                            + "; check this machine's clock");
         }
     }
 
@@ -111,12 +111,13 @@ public record TlsMaterial(
                                             .generateCRL(new ByteArrayInputStream(block.der())));
                 } catch (GeneralSecurityException e) {
                     throw new TlsException(
-                            path + " holds a damaged revocation list: " + e.getMessage(), e);
+                            path + " contains a corrupt revocation list: " + e.getMessage(), e);
                 }
             }
         }
         if (found.isEmpty()) {
-            throw new TlsException(path + " holds no revocation list (-----BEGIN X509 CRL-----)");
+            throw new TlsException(
+                    path + " contains no revocation list (-----BEGIN X509 CRL-----)");
         }
         return List.copyOf(found);
     }

@@ -58,7 +58,7 @@ public final class TlsOutcome extends ChannelInboundHandlerAdapter {
         } else if (outcome.cause() instanceof ClosedChannelException) {
             // It went away by itself, as balancers do that only look whether somebody listens.
             LOG.debug(
-                    "listener {}: {} left before the end of the TLS handshake",
+                    "listener {}: {} disconnected during the TLS handshake",
                     tls.listener(),
                     ClientAddress.text(context.channel()));
         } else {

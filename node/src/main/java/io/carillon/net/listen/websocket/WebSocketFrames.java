@@ -66,16 +66,18 @@ final class WebSocketFrames extends ByteToMessageDecoder implements WebSocketFra
         int second = in.getUnsignedByte(start + 1);
         int opcode = first & OPCODE;
         boolean last = (first & LAST) != 0;
-        check((first & RESERVED) == 0, "no extension was agreed on");
-        check((second & MASKED) != 0, "a frame of a client has to be masked");
+        check((first & RESERVED) == 0, "reserved bits are set, but no extension was negotiated");
+        check((second & MASKED) != 0, "client frames must be masked");
         int length7 = second & LENGTH;
         int lengthBytes = length7 < SHORT_FOLLOWS ? 0 : length7 == SHORT_FOLLOWS ? 2 : 8;
         if (opcode >= CLOSE) {
-            check(opcode <= PONG, "there is no opcode " + opcode);
-            check(last && lengthBytes == 0, "a control frame is whole and has 125 bytes at most");
+            check(opcode <= PONG, "unknown opcode " + opcode);
+            check(
+                    last && lengthBytes == 0,
+                    "a control frame must be unfragmented and at most 125 bytes");
         } else {
-            check(opcode <= BINARY, "there is no opcode " + opcode);
-            check((opcode == CONTINUATION) == unfinished, "messages are mixed up");
+            check(opcode <= BINARY, "unknown opcode " + opcode);
+            check((opcode == CONTINUATION) == unfinished, "invalid fragment sequence");
         }
         int header = 2 + lengthBytes + MASK_BYTES;
         if (in.readableBytes() < header + (opcode >= CLOSE ? length7 : 0)) {
@@ -102,7 +104,9 @@ final class WebSocketFrames extends ByteToMessageDecoder implements WebSocketFra
             return length7;
         }
         long length = length7 == SHORT_FOLLOWS ? in.getUnsignedShort(at) : in.getLong(at);
-        check(length >= (length7 == LONG_FOLLOWS ? 1 << 16 : SHORT_FOLLOWS), "a length is wrong");
+        check(
+                length >= (length7 == LONG_FOLLOWS ? 1 << 16 : SHORT_FOLLOWS),
+                "invalid frame length");
         return length;
     }
 

@@ -63,7 +63,7 @@ public final class WebSocketGate extends SimpleChannelInboundHandler<FullHttpReq
             refuse(
                     context,
                     HttpResponseStatus.NOT_FOUND,
-                    "nothing is here; MQTT over WebSocket is at " + String.join(", ", paths));
+                    "not found; MQTT over WebSocket is at " + String.join(", ", paths));
         } else if (!isUpgrade(request)) {
             refuse(
                     context,

@@ -54,7 +54,8 @@ public final class SnDecoder {
             length = in.readUnsignedShort();
         }
         if (length != size) {
-            throw new MalformedDatagram("it says " + length + " bytes and has " + size);
+            throw new MalformedDatagram(
+                    "the header specifies " + length + " bytes but the datagram has " + size);
         }
         int type = in.readUnsignedByte();
         SnPacket packet = body(type, in);
@@ -110,7 +111,7 @@ public final class SnDecoder {
             case SnType.WILLTOPICRESP -> new WillTopicResp(code(in));
             case SnType.WILLMSGUPD -> new WillMsgUpd(rest(in));
             case SnType.WILLMSGRESP -> new WillMsgResp(code(in));
-            default -> throw new MalformedDatagram("there is no type " + type);
+            default -> throw new MalformedDatagram("unknown packet type " + type);
         };
     }
 
@@ -171,7 +172,7 @@ public final class SnDecoder {
 
     private static void expect(ByteBuf in, int bytes) throws MalformedDatagram {
         if (in.readableBytes() < bytes) {
-            throw new MalformedDatagram("it ends too early");
+            throw new MalformedDatagram("the packet is truncated");
         }
     }
 
@@ -209,7 +210,7 @@ public final class SnDecoder {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {
-            throw new MalformedDatagram("a text in it is not UTF-8");
+            throw new MalformedDatagram("a string is not UTF-8");
         }
     }
 }

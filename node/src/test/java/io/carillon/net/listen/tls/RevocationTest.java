@@ -134,6 +134,6 @@ final class RevocationTest {
         ListenException error =
                 assertThrows(
                         ListenException.class, () -> ListenersUnderTest.open(settings).close());
-        assertTrue(error.getMessage().contains("holds no revocation list"), error.getMessage());
+        assertTrue(error.getMessage().contains("contains no revocation list"), error.getMessage());
     }
 }

@@ -54,17 +54,17 @@ final class SnCodecTest {
 
     @ParameterizedTest
     @CsvSource({
-        "02, it ends too early",
-        "01 00, it ends too early",
-        "03 16, it says 3 bytes and has 2",
-        "02 16 00, it says 2 bytes and has 3",
-        "02 03, there is no type 3",
-        "02 11, there is no type 17",
+        "02, the packet is truncated",
+        "01 00, the packet is truncated",
+        "03 16, the header specifies 3 bytes but the datagram has 2",
+        "02 16 00, the header specifies 2 bytes but the datagram has 3",
+        "02 03, unknown packet type 3",
+        "02 11, unknown packet type 17",
         "03 17 00, 1 bytes too many for type 23",
-        "05 0D 00 05 00, it ends too early",
+        "05 0D 00 05 00, the packet is truncated",
         "07 0C 03 00 05 00 06, topic id type 3 is reserved",
         "07 12 60 00 01 61 62, QoS -1 is for PUBLISH only",
-        "08 0A 00 00 00 01 C3 28, a text in it is not UTF-8"
+        "08 0A 00 00 00 01 C3 28, a string is not UTF-8"
     })
     void refusesWhatIsNoPacket(String hex, String cause) {
         ByteBuf bytes = Unpooled.wrappedBuffer(SnPackets.bytes(hex));

@@ -92,10 +92,9 @@ public final class Entries {
             case SEAL -> new Operation.Seal(GroupConfiguration.read(payload));
             default ->
                     throw new IllegalArgumentException(
-                            "an entry of kind "
+                            "log entry kind "
                                     + kind
-                                    + " is not known to this release; bring all nodes to the newer"
-                                    + " one");
+                                    + " is unknown to this release; upgrade all nodes to the newer one");
         };
     }
 

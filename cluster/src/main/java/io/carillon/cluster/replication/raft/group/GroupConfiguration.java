@@ -128,7 +128,7 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
             int version = in.get();
             if (version != VERSION) {
                 throw new IllegalArgumentException(
-                        "voters in version " + version + ", and this release knows " + VERSION);
+                        "replica set has version " + version + "; this release reads " + VERSION);
             }
             long number = in.getLong();
             long recovered = in.getLong();
@@ -142,7 +142,7 @@ public record GroupConfiguration(long number, List<Voter> voters, long recovered
             }
             return new GroupConfiguration(number, voters, recovered);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("voters that end in the middle", e);
+            throw new IllegalArgumentException("truncated replica set", e);
         }
     }
 }

@@ -62,7 +62,7 @@ public final class Frames {
             }
             if (in.getInt() != tag) {
                 throw new IllegalArgumentException(
-                        "a frame of a group with other voters under the same number");
+                        "a frame from a different replica set with the same generation");
             }
             int slot = in.get();
             if (slot < 0 || slot >= slots) {
@@ -77,7 +77,7 @@ public final class Frames {
             }
             return new Frame(sender, messages);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a frame that ends in the middle", e);
+            throw new IllegalArgumentException("truncated frame", e);
         }
     }
 
@@ -90,7 +90,7 @@ public final class Frames {
         int version = in.get();
         if (version != VERSION) {
             throw new IllegalArgumentException(
-                    "a frame of version " + version + ", and this release knows " + VERSION);
+                    "frame has version " + version + "; this release reads " + VERSION);
         }
         return in.get();
     }

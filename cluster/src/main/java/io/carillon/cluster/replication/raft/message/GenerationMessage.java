@@ -58,7 +58,7 @@ public sealed interface GenerationMessage {
                 default -> throw new IllegalArgumentException("a frame of unknown kind " + kind);
             };
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a frame that ends in the middle", e);
+            throw new IllegalArgumentException("truncated frame", e);
         }
     }
 }

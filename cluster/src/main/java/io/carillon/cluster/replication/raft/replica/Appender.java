@@ -111,7 +111,7 @@ final class Appender<R> {
         if (backlog.refuses()) {
             throw new AppendRefused(
                     AppendRefused.Reason.BUSY,
-                    backlog.bytes() + " bytes wait to be replicated; try again later");
+                    backlog.bytes() + " bytes are awaiting replication; try again later");
         }
         PendingChanges pending = open;
         if (pending == null) {

@@ -67,7 +67,7 @@ final class ConfigurationSeal {
         next = wanted;
         appended = false;
         deadlineMillis = clock.millis() + millisMax;
-        appender.pause(group + " is about to get other voters; try again");
+        appender.pause(group + " is changing its replica set; try again");
     }
 
     private @Nullable String refusal(GroupConfiguration wanted) {
@@ -75,26 +75,26 @@ final class ConfigurationSeal {
             return group + " is not led by this node";
         }
         if (result != null) {
-            return group + " is about to get other voters already";
+            return group + " is already changing its replica set";
         }
         if (wanted.number() != generation.number() + 1
                 || wanted.recovered() != generation.recovered()) {
             return "generation " + wanted.number() + " does not follow on " + generation;
         }
         if (wanted.voters().equals(generation.voters())) {
-            return group + " has these voters already";
+            return group + " already has this replica set";
         }
         Set<GroupMember> inSync = new HashSet<>(node.inSync());
         inSync.add(node.self());
         int there = count(staying(wanted), inSync);
         if (there < needed(wanted)) {
-            return "of the voters of "
+            return "of the remaining replicas of "
                     + group
-                    + " that are to stay "
+                    + ", "
                     + there
-                    + " are in sync, and "
+                    + " are in sync but "
                     + needed(wanted)
-                    + " have to be; wait for them or change fewer at a time";
+                    + " are required; wait for them or change fewer at a time";
         }
         return null;
     }
@@ -115,7 +115,7 @@ final class ConfigurationSeal {
                 appended = node.replicate(new Operation.Seal(wanted));
             } else if (clock.millis() >= deadlineMillis) {
                 appender.pause(null);
-                fail("the voters of " + group + " that are to stay did not catch up in time");
+                fail("the remaining replicas of " + group + " did not catch up in time");
             }
         }
     }

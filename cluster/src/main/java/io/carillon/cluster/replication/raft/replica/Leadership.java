@@ -74,8 +74,8 @@ final class Leadership<R> {
         if (appender.epoch() != null && (isSealed || !isHeld())) {
             follow(
                     isSealed
-                            ? group + " gets other voters"
-                            : "another node leads " + group + " or will");
+                            ? group + " is changing its replica set"
+                            : "leadership of " + group + " is moving to another node");
         }
         if (appender.epoch() == null && !isSealed && hasBegunTerm()) {
             Epoch won = new Epoch(group.generation(), node.term());

@@ -52,7 +52,7 @@ final class LeadershipTransfer {
                     new IllegalStateException(group + " is not led by this node"));
         } else if (result != null) {
             done.completeExceptionally(
-                    new IllegalStateException(group + " is being handed over already"));
+                    new IllegalStateException(group + " is already transferring leadership"));
         } else if (member == null) {
             done.completeExceptionally(
                     new IllegalArgumentException(to + " has no replica of " + group));
@@ -62,7 +62,7 @@ final class LeadershipTransfer {
             result = done;
             target = member;
             deadlineMillis = clock.millis() + millisMax;
-            appender.pause(group + " is being handed over; try again");
+            appender.pause(group + " is transferring leadership; try again");
         }
     }
 
@@ -92,7 +92,7 @@ final class LeadershipTransfer {
                                     + to.number()
                                     + " did not take over "
                                     + group
-                                    + "; this node goes on"));
+                                    + "; this node remains the leader"));
         }
     }
 

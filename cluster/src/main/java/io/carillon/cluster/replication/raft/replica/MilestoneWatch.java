@@ -50,7 +50,10 @@ final class MilestoneWatch {
         if (next != null && !isSealed) {
             isSealed = true;
             LOG.info(
-                    "{} is sealed; generation {} goes on: {}", group, next.number(), next.voters());
+                    "{} is sealed; continuing as generation {} with replicas {}",
+                    group,
+                    next.number(),
+                    next.voters());
             gate.whenDurable(() -> milestones.sealed(next));
         }
         if (isSealed) {

@@ -126,7 +126,9 @@ final class ReplicaMaintenance {
         if (node.leads()
                 && tooLargeIndex > node.commitIndex()
                 && clock.millis() - tooLargeAtMillis >= settings.timing().electionTimeoutMillis()) {
-            LOG.warn("{} is given away: the other nodes can't take an entry of that size", group);
+            LOG.warn(
+                    "{}: stepping down as leader because a log entry exceeds the size that the other nodes accept",
+                    group);
             tooLargeIndex = 0;
             node.stepDown();
         }

@@ -34,9 +34,8 @@ public final class ShardReplica<R> {
             LoggerFactory.getLogger("io.carillon.cluster.replication.raft");
 
     private static final String ANOTHER_HISTORY =
-            "it has entries that the majority does not have. Disks were restored from snapshots, or"
-                    + " lost power while storage.fsync was not 'always': what was acknowledged and"
-                    + " only this node had is lost";
+            "it has entries that the quorum lacks. Disks were restored from snapshots, or lost power"
+                    + " while storage.fsync was not 'always': acknowledged data that only this node had is lost";
 
     private final GroupId group;
     private final GroupConfiguration generation;
@@ -111,7 +110,7 @@ public final class ShardReplica<R> {
     public void transfer(NodeId to, CompletableFuture<Void> result) {
         if (parts.seal().isUnderWay()) {
             result.completeExceptionally(
-                    new IllegalStateException(group + " is about to get other voters"));
+                    new IllegalStateException(group + " is changing its replica set"));
             return;
         }
         parts.handover().begin(to, result);
@@ -122,7 +121,7 @@ public final class ShardReplica<R> {
     public void seal(GroupConfiguration next, CompletableFuture<Void> result) {
         if (parts.handover().isUnderWay()) {
             result.completeExceptionally(
-                    new IllegalStateException(group + " is being handed over"));
+                    new IllegalStateException(group + " is transferring leadership"));
             return;
         }
         parts.seal().begin(next, result);
@@ -167,7 +166,7 @@ public final class ShardReplica<R> {
         try {
             frame = parts.frames().read(bytes);
         } catch (IllegalArgumentException e) {
-            LOG.warn("{} ignores a frame: {}", group, e.getMessage());
+            LOG.warn("{}: ignoring a frame: {}", group, e.getMessage());
             return;
         }
         touched();
@@ -258,8 +257,8 @@ public final class ShardReplica<R> {
         try {
             parts.leadership().turnEnded();
         } catch (RuntimeException e) {
-            resign(group + " is no longer led here: it failed over what it was told: " + e);
-            LOG.error("{} failed over what it was told", group, e);
+            resign(group + " is no longer led here: a state machine callback failed: " + e);
+            LOG.error("{}: a state machine callback failed", group, e);
         }
         parts.heap().trim();
         parts.handover().advance();
@@ -309,7 +308,7 @@ public final class ShardReplica<R> {
     /** The state is not what the others have: nothing is taken, voted or served from it. */
     private void isVoid(String why, int leaderTerm) {
         parts.diverged().increment();
-        stop(group + " is filled anew on this node");
+        stop(group + " is being rebuilt on this node");
         loop.executeUrgent(() -> milestones.isVoid(why, leaderTerm));
     }
 
@@ -346,20 +345,18 @@ public final class ShardReplica<R> {
         public void undecided() {
             parts.diverged().increment();
             LOG.error(
-                    "{} has copies that differ, and none that a majority has, so nobody knows which"
-                            + " is right. To go on with that of one node, copy the data directories"
-                            + " of the others to look for what is missing, and start these with"
-                            + " empty ones",
+                    "{}: replicas have diverged and no quorum agrees on one state. To continue with one node's"
+                            + " replica, back up the other nodes' data directories to salvage missing data, then restart"
+                            + " those nodes with empty ones",
                     group);
         }
 
         @Override
         public void differs(long index) {
             isVoid(
-                    "behind entry "
+                    "its state after entry "
                             + index
-                            + " it is not what the majority has, and nobody knows why: look for"
-                            + " errors of the disk and of memory",
+                            + " differs from the quorum's for an unknown reason: check for disk and memory errors",
                     parts.node().term());
         }
     }
@@ -368,10 +365,10 @@ public final class ShardReplica<R> {
     private void broken(RuntimeException cause) {
         String reason =
                 group
-                        + " has stopped on this node, since it can't write what is committed: "
+                        + " has stopped on this node because a committed entry cannot be applied: "
                         + cause.getMessage()
-                        + "; if other nodes run a newer release, bring this one to it, else move"
-                        + " its data directory away, so that it is filled by the others";
+                        + "; if other nodes run a newer release, upgrade this one; otherwise move its data directory"
+                        + " aside so that its replicas are rebuilt";
         LOG.error("{}", reason, cause);
         halt(); // the batch may hold half of it
         loop.executeUrgent(() -> tellStopped(reason));

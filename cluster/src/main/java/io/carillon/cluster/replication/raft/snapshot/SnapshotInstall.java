@@ -110,7 +110,11 @@ public final class SnapshotInstall {
             if (!isNeeded(part)) {
                 return;
             }
-            LOG.info("{} is filled by slot {} up to entry {}", group, from, part.index());
+            LOG.info(
+                    "{}: receiving a snapshot from slot {} up to entry {}",
+                    group,
+                    from,
+                    part.index());
             transfer = part.transfer();
             nextPart = 0;
             applier.beginInstall();
@@ -147,7 +151,7 @@ public final class SnapshotInstall {
         source = null;
         begin(0);
         completed++;
-        LOG.info("{} is filled up to entry {}", group, part.index());
+        LOG.info("{}: installed a snapshot up to entry {}", group, part.index());
         skip(from, part.term(), new MessageFactory.Place(part.index(), part.indexTerm()));
     }
 

@@ -161,8 +161,8 @@ public final class GroupRows implements RaftStore, Entries.PayloadSource {
                             + index
                             + " of "
                             + keys.group()
-                            + " is not in the store: it is damaged; move this node's data"
-                            + " directory away, so that it is filled by the others",
+                            + " is missing: the store is corrupt; move this node's data directory aside so that its"
+                            + " replicas are rebuilt",
                     null);
         }
         byte[] payload = new byte[value.length - Entries.HEADER_BYTES];

@@ -46,7 +46,7 @@ public record NodeRows(DiskId disk, long start) {
     public static DiskId disk(Store store) {
         byte[] row = store.get(GroupRows.SPACE, DISK);
         if (row == null) {
-            throw new IllegalStateException("no node of a cluster has used this store yet");
+            throw new IllegalStateException("this store has never been used by a cluster node");
         }
         return diskOf(row);
     }

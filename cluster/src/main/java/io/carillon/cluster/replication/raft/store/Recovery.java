@@ -38,7 +38,9 @@ public final class Recovery {
         }
         boolean isEmpty = stored.applied() == 0 && stored.generation().number() > 1;
         if (isEmpty || stored.applied() == StoredGroup.INSTALLING) {
-            return "this node's replica of " + shard + " was not filled yet: it has no state";
+            return "this node's replica of "
+                    + shard
+                    + " has not received a snapshot yet: it has no state";
         }
         return null;
     }
@@ -67,10 +69,9 @@ public final class Recovery {
             store.write(batch);
             store.sync();
             LOG.warn(
-                    "{} GOES ON ALONE ON THIS NODE, as generation {}, from entry {} of generation"
-                            + " {}, whose voters were {}. What only the others had is lost; they"
-                            + " are refused should they come back, until the shard gets voters"
-                            + " there again",
+                    "{} WAS FORCE-RECOVERED ON THIS NODE as generation {}, from entry {} of generation {}, whose"
+                            + " replicas were {}. Data that only the other replicas had is lost; if they return, they are"
+                            + " rejected until the shard is assigned to their nodes again",
                     shard,
                     number,
                     stored.lastIndex(),

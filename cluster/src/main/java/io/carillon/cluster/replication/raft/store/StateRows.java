@@ -87,7 +87,7 @@ public final class StateRows implements AutoCloseable {
                         sized(in));
             }
         } catch (BufferUnderflowException | NegativeArraySizeException e) {
-            throw new IllegalArgumentException("a part of a state ends in the middle", e);
+            throw new IllegalArgumentException("truncated snapshot chunk", e);
         }
     }
 

@@ -110,7 +110,7 @@ public record StoredGroup(
     private static GroupConfiguration generation(Store store, GroupKeys keys) {
         byte[] row = store.get(GroupRows.SPACE, keys.generation());
         if (row == null) {
-            throw damaged(keys, "its voters are missing", null);
+            throw damaged(keys, "its replica set is missing", null);
         }
         try {
             return GroupConfiguration.read(row);
@@ -183,10 +183,9 @@ public record StoredGroup(
         return new StorageException(
                 "the log of "
                         + keys.group()
-                        + " is damaged: "
+                        + " is corrupt: "
                         + what
-                        + "; move this node's data directory away, so that it is filled by the"
-                        + " others",
+                        + "; move this node's data directory aside so that its replicas are rebuilt",
                 cause);
     }
 }

@@ -136,7 +136,7 @@ class FramesTest {
     void aFrameOfOtherVotersIsRefused() {
         byte[] frame = frames(generation(2)).begin(0, 16).toBytes();
         var e = assertThrows(IllegalArgumentException.class, () -> frames(GENERATION).read(frame));
-        assertTrue(e.getMessage().contains("other voters"), e.getMessage());
+        assertTrue(e.getMessage().contains("different replica set"), e.getMessage());
     }
 
     @Test
