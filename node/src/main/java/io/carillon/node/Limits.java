@@ -152,7 +152,7 @@ final class Limits {
                 WAITING_FOR_DISK_MAX,
                 reattachMillis,
                 internalQueues,
-                config.memory().heapBytes() / SHARDS_PART / config.get(ClusterKeys.SHARDS),
+                config.memory().heapBytes() / SHARDS_PART / config.shardsPerNode(),
                 new SessionLimits(
                         config.get(MqttKeys.SESSIONS_MAX_BYTES),
                         config.get(MqttKeys.SESSIONS_MAX_BYTES_PER_USER),

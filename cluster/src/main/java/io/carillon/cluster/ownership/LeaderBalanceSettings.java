@@ -16,4 +16,10 @@ public record LeaderBalanceSettings(long settleMillis, long pauseMillis, long re
             throw new IllegalArgumentException("times of the balance can't be negative");
         }
     }
+
+/** Beyond 16 shards each is a smaller part of the load, so the pause shrinks. */
+public static LeaderBalanceSettings forShards(int shards) {
+long pause = Math.clamp(DEFAULT.pauseMillis * 16 / shards, 250, DEFAULT.pauseMillis);
+return new LeaderBalanceSettings(DEFAULT.settleMillis, pause, DEFAULT.restMillis);
+}
 }

@@ -88,4 +88,9 @@ public final class Leaders {
             listener.accept(ownership);
         }
     }
+
+/** How many shards there are. */
+public int shards() {
+return known.length();
+}
 }

@@ -7,13 +7,13 @@ package io.carillon.cluster.ownership;
  */
 public record NodeState(NodePlacement placement, boolean reachable, Intent intent) {
 
-    /** The intended future of a node. Only people decide that one does not stay. */
+    /** The intended future of a node. */
     public enum Intent {
-        /** Keeps its replicas, however long it is away, and takes new ones. */
+        /** Keeps its replicas, even while it is down, and takes new ones. */
         STAYS,
         /** Gives up its replicas one by one, to be stopped once it has none. */
         LEAVES,
-        /** Will never come back with this disk: its replicas are made anew elsewhere. */
+        /** Was removed, or has been down for too long: its replicas are rebuilt elsewhere. */
         GONE
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which shards get which other voters, few at a time: first where a voter is gone for good,
  * leaves, or is missing; then, with nothing left to repair, for zones and for even loads. A node
- * that is merely away keeps its slots: only people and replaced disks take them.
+ * that is down keeps its slots until the caller reports it as gone.
  *
  * <p>Without state: what runs is said by the caller, and what was half done when a node died is
  * planned again. Whoever carries a plan out is fenced by the generation, so that two planners with

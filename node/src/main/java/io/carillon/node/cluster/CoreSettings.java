@@ -35,7 +35,7 @@ public record CoreSettings(
         long congestedBytes,
         long waitingBytesMax,
         FailureTimeout failureTimeout,
-        int initialFeatureLevel) {
+        int initialFeatureLevel, long replaceAfterMillis) {
 
     NodePlacement placement() {
         return new NodePlacement(new Voter(self, disk), zone);

@@ -58,7 +58,9 @@ final class TestGroup {
     /** How long a node stalls when it becomes the leader. */
     long loadMillis;
 
-    private final RaftSettings settings;
+/** For nodes that start from now on. */
+RaftSettings settings;
+
     private final GroupConfiguration first;
 
     private final int voters;

@@ -74,7 +74,7 @@ public final class LeadershipHandover {
         this.balance =
                 new LeaderBalanceLoop(
                         self,
-                        new LeaderBalance(LeaderBalanceSettings.DEFAULT),
+                        new LeaderBalance(LeaderBalanceSettings.forShards(leaders.shards())),
                         leaders,
                         this::eligible,
                         this::isStable,

@@ -77,8 +77,12 @@ public final class GroupNode {
         executor.onCut(() -> LogHead.repair(log()));
     }
 
-    /** MicroRaft's settings in its own time. */
-    public static RaftConfig config(RaftSettings settings) {
+    /**
+ * MicroRaft's settings in its own time.
+ *
+ * @param storedEntries must fit into its log, even if written under a higher limit
+ */
+public static RaftConfig config(RaftSettings settings, int storedEntries) {
         RaftSettings.Timing timing = settings.timing();
         long timeoutPeriods =
                 Math.max(2, Math.ceilDiv(timing.electionTimeoutMillis(), timing.heartbeatMillis()));
@@ -88,7 +92,7 @@ public final class GroupNode {
                 .setLeaderElectionTimeoutMillis(1_000)
                 .setAppendEntriesRequestBatchSize(PENDING_ENTRIES_MAX)
                 .setMaxPendingLogEntryCount(PENDING_ENTRIES_MAX)
-                .setCommitCountToTakeSnapshot(settings.retention().entriesMax())
+                .setCommitCountToTakeSnapshot(Math.max(settings.retention().entriesMax(), storedEntries - PENDING_ENTRIES_MAX))
                 .setTransferSnapshotsFromFollowersEnabled(false)
                 .setRaftNodeReportPublishPeriodSecs(3_600)
                 .build();
