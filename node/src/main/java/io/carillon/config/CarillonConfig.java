@@ -313,9 +313,11 @@ public record CarillonConfig(
                 && find(AclKeys.FILE).isEmpty();
     }
 
-/** How many shards this node holds, and so may lead, when replicas are spread evenly. */
-public int shardsPerNode() {
-int shards = get(ClusterKeys.SHARDS);
-return get(ClusterKeys.ENABLED) ? Math.ceilDiv(shards * get(ClusterKeys.REPLICAS), get(ClusterKeys.SIZE)) : shards;
-}
+    /** How many shards this node holds, and so may lead, when replicas are spread evenly. */
+    public int shardsPerNode() {
+        int shards = get(ClusterKeys.SHARDS);
+        return get(ClusterKeys.ENABLED)
+                ? Math.ceilDiv(shards * get(ClusterKeys.REPLICAS), get(ClusterKeys.SIZE))
+                : shards;
+    }
 }

@@ -402,6 +402,10 @@ final class Leadership {
         }
     }
 
+    RetainedStore retained() {
+        return retaining;
+    }
+
     RetainedPage read(RetainedQuery query) {
         try {
             return retaining.read(query);

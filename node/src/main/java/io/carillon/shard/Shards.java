@@ -27,13 +27,17 @@ import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.ShardSize;
 import io.carillon.shard.retained.AuthorizedRetained;
+import io.carillon.shard.retained.RetainedLocator;
 import io.carillon.shard.state.SessionQuota;
 import io.carillon.storage.StoreView;
 import io.carillon.topic.Targets;
 import io.carillon.topic.TopicTrie;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -54,6 +58,7 @@ public final class Shards implements SessionOwner, RetainedSource {
 
     private final ShardMetrics metrics;
     private final InternalQueues internalQueues;
+    private final RetainedLocator locator;
     private final DiskSpace diskSpace = new DiskSpace();
     private volatile @Nullable Watcher watcher;
 
@@ -72,6 +77,12 @@ public final class Shards implements SessionOwner, RetainedSource {
                         .sorted(Comparator.comparingInt(number -> number % loops))
                         .toList();
         this.metrics = metrics;
+        this.locator =
+                new RetainedLocator(
+                        count,
+                        prefixes -> probeRetained(all, prefixes),
+                        this::readInTurn,
+                        task -> runAfterQueued(0, task));
     }
 
     /**
@@ -310,7 +321,7 @@ public final class Shards implements SessionOwner, RetainedSource {
                 .post(receipt, leader -> leader.retain(publication, receipt));
     }
 
-    /** {@inheritDoc} One shard, or all in turn. */
+    /** {@inheritDoc} One shard, or all for a wildcard. */
     @Override
     public RetainedQuery retained(TopicFilter filter) {
         if (filter.hasWildcard()) {
@@ -322,6 +333,27 @@ public final class Shards implements SessionOwner, RetainedSource {
     /** {@inheritDoc} The sink is called on a shard's loop. */
     @Override
     public void read(RetainedQuery query, Consumer<RetainedPage> sink) {
+        locator.read(query, sink);
+    }
+
+    /** See {@link RetainedLocator.Probe}. Shards that are not led here are left out. */
+    public CompletableFuture<Map<Integer, BitSet>> probeRetained(
+            List<Integer> numbers, long[] prefixes) {
+        Map<Integer, BitSet> hits = new ConcurrentHashMap<>();
+        CompletableFuture<?>[] probes = new CompletableFuture<?>[numbers.size()];
+        for (int i = 0; i < probes.length; i++) {
+            int number = numbers.get(i);
+            probes[i] =
+                    shards[number]
+                            .<BitSet>call(
+                                    (leader, done) ->
+                                            done.complete(leader.retained().probe(prefixes)))
+                            .thenAccept(found -> hits.put(number, found));
+        }
+        return CompletableFuture.allOf(probes).handle((_, _) -> hits);
+    }
+
+    private void readInTurn(RetainedQuery query, Consumer<RetainedPage> sink) {
         readLed(
                 query,
                 found -> {
@@ -330,7 +362,7 @@ public final class Shards implements SessionOwner, RetainedSource {
                             found == null ? new RetainedPage(List.of(), query.next(null)) : found;
                     RetainedQuery next = page.next();
                     if (page.rows().isEmpty() && next != null && next.after() == null) {
-                        read(next, sink); // the reader need not hear of each empty shard
+                        readInTurn(next, sink); // the reader need not hear of each empty shard
                     } else {
                         sink.accept(page);
                     }

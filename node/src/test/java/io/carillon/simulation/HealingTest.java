@@ -1,15 +1,17 @@
 package io.carillon.simulation;
 
-import java.util.List;
-import java.util.stream.IntStream;
-import io.carillon.cluster.ShardId;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import io.carillon.cluster.replication.raft.group.GroupConfiguration;
-import io.carillon.mqtt.packet.QoS;
-import org.junit.jupiter.api.AfterEach;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import io.carillon.cluster.ShardId;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.mqtt.packet.QoS;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+
 /** The replicas of a node that stays down are rebuilt on the others. */
 class HealingTest {
     private static final long REPLACE_AFTER_MILLIS = 10_000;
@@ -28,9 +30,15 @@ class HealingTest {
         simulation = Simulation.ofSize(5, 5, REPLACE_AFTER_MILLIS);
         List<SimNode> victims = holders(simulation.nodes(), 0).subList(0, 2);
         SimNode survivor = without(victims).getFirst();
-        List<SimClient> devices = IntStream.range(0, 20).mapToObj(i -> simulation.connect(survivor, "device" + i, true, "t/#")).toList();
+        List<SimClient> devices =
+                IntStream.range(0, 20)
+                        .mapToObj(i -> simulation.connect(survivor, "device" + i, true, "t/#"))
+                        .toList();
         SimClient publisher = simulation.connect(survivor, "publisher", true);
-        simulation.await("devices subscribe", 5_000, () -> publisher.isIn() && devices.stream().allMatch(SimClient::isSubscribed));
+        simulation.await(
+                "devices subscribe",
+                5_000,
+                () -> publisher.isIn() && devices.stream().allMatch(SimClient::isSubscribed));
         devices.forEach(device -> device.leave(Presence.Leaving.VANISH));
         publish(publisher);
 
@@ -44,12 +52,20 @@ class HealingTest {
         publish(publisher);
 
         devices.forEach(device -> device.connect(survivor, false));
-        simulation.await("every device has every message", 20_000, () -> devices.stream().allMatch(device -> device.book.got.size() == 3));
+        simulation.await(
+                "every device has every message",
+                20_000,
+                () -> devices.stream().allMatch(device -> device.book.got.size() == 3));
         awaitHealing(without(victims));
 
         victims.forEach(simulation::boot);
         simulation.await("both rejoin", HEALED_MILLIS_MAX, simulation::allReady);
-        simulation.await("both get their share", HEALED_MILLIS_MAX, () -> isReplicated(simulation.nodes()) && victims.stream().allMatch(node -> node.replicas() >= 2));
+        simulation.await(
+                "both get their share",
+                HEALED_MILLIS_MAX,
+                () ->
+                        isReplicated(simulation.nodes())
+                                && victims.stream().allMatch(node -> node.replicas() >= 2));
         publish(publisher);
     }
 
@@ -81,14 +97,16 @@ class HealingTest {
         simulation.nodes().getFirst().crash();
         simulation.pass(20_000);
 
-        GroupConfiguration shard = simulation.nodes().getLast().running().log.generation(new ShardId(0));
+        GroupConfiguration shard =
+                simulation.nodes().getLast().running().log.generation(new ShardId(0));
         assertNotNull(shard);
         assertEquals(3, shard.voters().size());
     }
 
     private void publish(SimClient publisher) {
         publisher.publish("t/all", QoS.EXACTLY_ONCE, Ledger.Kind.PASS);
-        simulation.await("every shard stores it", 15_000, simulation.ledger().sent.getLast()::isAccepted);
+        simulation.await(
+                "every shard stores it", 15_000, simulation.ledger().sent.getLast()::isAccepted);
     }
 
     private void awaitHealing(List<SimNode> nodes) {
@@ -97,7 +115,8 @@ class HealingTest {
     }
 
     private static boolean isReplicated(List<SimNode> nodes) {
-        return IntStream.range(0, NodeSettings.SHARDS).allMatch(shard -> holders(nodes, shard).size() == 3);
+        return IntStream.range(0, NodeSettings.SHARDS)
+                .allMatch(shard -> holders(nodes, shard).size() == 3);
     }
 
     private static List<SimNode> holders(List<SimNode> nodes, int shard) {

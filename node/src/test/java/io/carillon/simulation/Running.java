@@ -145,7 +145,8 @@ final class Running {
                 8L << 20,
                 64L << 20,
                 FailureTimeout.DEFAULT,
-                world.initialFeatureLevel, world.replaceAfterMillis);
+                world.initialFeatureLevel,
+                world.replaceAfterMillis);
     }
 
     /** Tasks that threw, and copies of shards that differed. */

@@ -104,13 +104,13 @@ final class Simulation {
 
     /** A ready cluster of that size, with the default connect timeout and its replicas spread. */
     static Simulation ofSize(long seed, int count) {
-return ofSize(seed, count, 0);
-}
+        return ofSize(seed, count, 0);
+    }
 
-static Simulation ofSize(long seed, int count, long replaceAfterMillis) {
+    static Simulation ofSize(long seed, int count, long replaceAfterMillis) {
         Simulation simulation = new Simulation(seed, count);
         simulation.world.connectMillis = 10_000;
-simulation.world.replaceAfterMillis = replaceAfterMillis;
+        simulation.world.replaceAfterMillis = replaceAfterMillis;
         simulation.found();
         simulation.nodes.forEach(simulation::boot);
         simulation.await("all nodes are ready", SETTLE_MILLIS_MAX, simulation::allReady);

@@ -23,8 +23,9 @@ final class World {
     long connectMillis = NodeSettings.CONNECT_MILLIS;
 
     int initialFeatureLevel = FeatureLevel.LATEST;
-/** cluster.replaceAfter, at nodes that start from now on. */
-long replaceAfterMillis;
+
+    /** cluster.replaceAfter, at nodes that start from now on. */
+    long replaceAfterMillis;
 
     /** Since when nothing is disturbed and all nodes serve; far in the future while that isn't. */
     private long quietSince = Long.MAX_VALUE;

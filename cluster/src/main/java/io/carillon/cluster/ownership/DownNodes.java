@@ -1,10 +1,11 @@
 package io.carillon.cluster.ownership;
 
+import io.carillon.cluster.NodeId;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.Set;
-import io.carillon.cluster.NodeId;
+import java.util.TreeSet;
+
 /** Decides which nodes have been down for so long that their replicas are replaced. One thread. */
 public final class DownNodes {
     private final long replaceAfterMillis;

@@ -17,9 +17,9 @@ public record LeaderBalanceSettings(long settleMillis, long pauseMillis, long re
         }
     }
 
-/** Beyond 16 shards each is a smaller part of the load, so the pause shrinks. */
-public static LeaderBalanceSettings forShards(int shards) {
-long pause = Math.clamp(DEFAULT.pauseMillis * 16 / shards, 250, DEFAULT.pauseMillis);
-return new LeaderBalanceSettings(DEFAULT.settleMillis, pause, DEFAULT.restMillis);
-}
+    /** Beyond 16 shards each is a smaller part of the load, so the pause shrinks. */
+    public static LeaderBalanceSettings forShards(int shards) {
+        long pause = Math.clamp(DEFAULT.pauseMillis * 16 / shards, 250, DEFAULT.pauseMillis);
+        return new LeaderBalanceSettings(DEFAULT.settleMillis, pause, DEFAULT.restMillis);
+    }
 }

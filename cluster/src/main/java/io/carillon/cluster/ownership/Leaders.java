@@ -89,8 +89,8 @@ public final class Leaders {
         }
     }
 
-/** How many shards there are. */
-public int shards() {
-return known.length();
-}
+    /** How many shards there are. */
+    public int shards() {
+        return known.length();
+    }
 }

@@ -1,9 +1,11 @@
 package io.carillon.cluster.ownership;
 
-import io.carillon.cluster.NodeId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
+
+import io.carillon.cluster.NodeId;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
+
 class DownNodesTest {
     private static final Set<NodeId> DOWN = Set.of(new NodeId("a"));
 

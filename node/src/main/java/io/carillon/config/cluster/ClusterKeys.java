@@ -114,7 +114,12 @@ public final class ClusterKeys {
                     "3s",
                     "How long clients stay connected once less than the majority is in reach");
 
-public static final Key<Long> REPLACE_AFTER = KEYS.clusterWide("cluster.replaceAfter", Units.millis("0", "30d"), "0", "How long a node may be down before its replicas are rebuilt on other nodes; 0 for never");
+    public static final Key<Long> REPLACE_AFTER =
+            KEYS.clusterWide(
+                    "cluster.replaceAfter",
+                    Units.millis("0", "30d"),
+                    "0",
+                    "How long a node may be down before its replicas are rebuilt on other nodes; 0 for never");
 
     private ClusterKeys() {}
 

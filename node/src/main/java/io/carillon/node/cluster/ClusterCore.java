@@ -16,6 +16,7 @@ import io.carillon.node.cluster.members.LiveIncarnations;
 import io.carillon.node.cluster.messaging.AdminProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.LateBindings;
+import io.carillon.node.cluster.messaging.RetainedProtocol;
 import io.carillon.node.cluster.scaling.OperatorRequests;
 import io.carillon.node.cluster.scaling.Scaling;
 import io.carillon.peers.Starts;
@@ -107,12 +108,14 @@ public final class ClusterCore {
 
     /** Retained messages, wherever their shards are led. */
     public RetainedSource retained(Supplier<Shards> all) {
-        return new RemoteRetained(
-                loop,
-                all,
-                ends.sender(),
-                leaderships.leaderTable(),
-                shard -> traffic().dispatcher().isShardUnavailable(shard));
+        RetainedSource reader =
+                new RemoteRetained(
+                        loop,
+                        all,
+                        ends.sender(),
+                        leaderships.leaderTable(),
+                        shard -> traffic().dispatcher().isShardUnavailable(shard));
+        return new RetainedProtocol(host, leaderships.leaderTable(), all, reader);
     }
 
     /** The delivery loops, each of which lets an exactly-once message through once. Any thread. */

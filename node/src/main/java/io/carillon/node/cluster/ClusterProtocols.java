@@ -150,7 +150,8 @@ final class ClusterProtocols {
                                 leaderships.leaders(),
                                 requests),
                         settings.founding().shards(),
-                        settings.founding().replicas(), settings.replaceAfterMillis(),
+                        settings.founding().replicas(),
+                        settings.replaceAfterMillis(),
                         host);
         metadata =
                 new MetadataProtocol(host, members(), leaderships.leaderTable(), scaling::counted);

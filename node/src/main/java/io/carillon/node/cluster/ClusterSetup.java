@@ -43,11 +43,11 @@ record ClusterSetup(CarillonConfig config, Incarnation incarnation) {
     /** The largest packet of the protocol, 256 MiB, and what may stand around it. */
     private static final int BODY_BYTES_MAX = (256 + 16) << 20;
 
-/** More replicas on a node share the memory and disk space of so many Raft logs. */
-private static final int FULL_SIZE_LOGS = 16;
+    /** More replicas on a node share the memory and disk space of so many Raft logs. */
+    private static final int FULL_SIZE_LOGS = 16;
 
-/** A log must stay well above the entries that may be in flight. */
-private static final int LOG_DIVISOR_MAX = 16;
+    /** A log must stay well above the entries that may be in flight. */
+    private static final int LOG_DIVISOR_MAX = 16;
 
     private static final long CONGESTED_BYTES = 8L << 20;
     private static final long WAITING_BYTES_MAX = 64L << 20;
@@ -138,7 +138,8 @@ private static final int LOG_DIVISOR_MAX = 16;
                 config.memory().scaled(CONGESTED_BYTES),
                 config.memory().waitingBytesMax(WAITING_BYTES_MAX),
                 failureTimeout(config),
-                config.find(NodeKeys.INITIAL_FEATURE_LEVEL).orElse(FeatureLevel.LATEST), config.get(ClusterKeys.REPLACE_AFTER));
+                config.find(NodeKeys.INITIAL_FEATURE_LEVEL).orElse(FeatureLevel.LATEST),
+                config.get(ClusterKeys.REPLACE_AFTER));
     }
 
     BootstrapRules founding() {
@@ -166,7 +167,8 @@ private static final int LOG_DIVISOR_MAX = 16;
         RaftSettings.Bounds bounds = usual.bounds();
         RaftSettings.Retention retention = usual.retention();
         MemoryBudget memory = config.memory();
-int divisor = Math.min(LOG_DIVISOR_MAX, Math.ceilDiv(config.shardsPerNode(), FULL_SIZE_LOGS));
+        int divisor =
+                Math.min(LOG_DIVISOR_MAX, Math.ceilDiv(config.shardsPerNode(), FULL_SIZE_LOGS));
         return new RaftSettings(
                 sync,
                 usual.timing().scaled(failureTimeout(config)),

@@ -35,7 +35,8 @@ public record CoreSettings(
         long congestedBytes,
         long waitingBytesMax,
         FailureTimeout failureTimeout,
-        int initialFeatureLevel, long replaceAfterMillis) {
+        int initialFeatureLevel,
+        long replaceAfterMillis) {
 
     NodePlacement placement() {
         return new NodePlacement(new Voter(self, disk), zone);

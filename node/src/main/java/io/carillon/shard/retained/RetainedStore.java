@@ -1,5 +1,6 @@
 package io.carillon.shard.retained;
 
+import io.carillon.loop.Slices;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
@@ -8,6 +9,7 @@ import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.ShardRecord.Totals;
+import io.carillon.retain.PrefixFilter;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -16,6 +18,7 @@ import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.state.ShardContext;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +44,9 @@ public final class RetainedStore {
 
     /** Memory may have changes that the log did not take. */
     private boolean isAhead;
+
+    /** Built by the first wildcard look-up. */
+    private @Nullable PrefixFilter prefixFilter;
 
     public RetainedStore(ShardContext shard, DeduplicationTable deduplication) {
         this.shard = shard;
@@ -85,6 +91,9 @@ public final class RetainedStore {
             outcome = ReasonCode.QUOTA_EXCEEDED;
         } else {
             Heard heard = deduplication.retained(publication);
+            if (prefixFilter != null) {
+                prefixFilter.add(message.topic());
+            }
             shard.ownRetained()
                     .set(new RetainedRow(message, publication.qos(), publication.author()));
             gather(heard);
@@ -96,6 +105,7 @@ public final class RetainedStore {
                         () -> {
                             deduplication.forget();
                             isAhead = true;
+                            prefixFilter = null;
                             done(receipt, shard.journal().failure());
                         });
     }
@@ -162,6 +172,38 @@ public final class RetainedStore {
                         .expired(shard.now(), shard.clock()::hasPassed, EXPIRED_PER_TICK)) {
             clear(topic, Heard.NOTHING);
         }
+    }
+
+    /** The indexes of the prefixes that a retained topic of this shard may have. */
+    public BitSet probe(long[] prefixes) {
+        PrefixFilter filter =
+                prefixFilter == null || prefixFilter.needsRebuild() ? buildFilter() : prefixFilter;
+        BitSet hits = new BitSet(0);
+        for (int i = 0; i < prefixes.length; i++) {
+            if (filter.mayContain(prefixes[i])) {
+                hits.set(i);
+            }
+        }
+        return hits;
+    }
+
+    private PrefixFilter buildFilter() {
+        shard.journal().flush(); // the scan must see this turn's topics
+        PrefixFilter filter =
+                new PrefixFilter(
+                        shard.number(),
+                        counted.messages(),
+                        shard.settings().memoryBytesMax() / 2,
+                        prefixFilter);
+        prefixFilter = filter;
+        Slices.run(
+                shard.loop(),
+                "retained topics of shard " + shard.number(),
+                () ->
+                        shard.journal().leads()
+                                && filter.equals(prefixFilter)
+                                && filter.scanSlice(shard.store()));
+        return filter;
     }
 
     public RetainedPage read(RetainedQuery query) {

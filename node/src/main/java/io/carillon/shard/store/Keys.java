@@ -16,7 +16,7 @@ public final class Keys {
     private Keys() {}
 
     /** A number that is unique among all shards. */
-    static long number(int shard, long count) {
+    public static long number(int shard, long count) {
         return (long) shard << COUNT_BITS | count & COUNT_MASK;
     }
 
@@ -80,25 +80,25 @@ public final class Keys {
     }
 
     /** The key of a shard's recent block number. */
-    static byte[] blockMark(int shard) {
+    public static byte[] blockMark(int shard) {
         return ByteBuffer.allocate(3).putShort((short) shard).put((byte) 1).array();
     }
 
     /** The number that a key begins with. */
-    static long numberOf(byte[] key) {
+    public static long numberOf(byte[] key) {
         return ByteBuffer.wrap(key).getLong();
     }
 
     /** The place in the queue that a key ends with. */
-    static long placeOf(byte[] key) {
+    public static long placeOf(byte[] key) {
         return ByteBuffer.wrap(key).getLong(8);
     }
 
-    static int packetIdOf(byte[] key) {
+    public static int packetIdOf(byte[] key) {
         return ByteBuffer.wrap(key).getShort(8) & 0xFFFF;
     }
 
-    static String filterOf(byte[] key) {
+    public static String filterOf(byte[] key) {
         return new String(key, 8, key.length - 8, StandardCharsets.UTF_8);
     }
 }

@@ -14,13 +14,13 @@ public final class Spaces {
     public static final Space SESSIONS = new Space("sessions");
 
     /** Session number, filter → subscription row. */
-    static final Space SUBSCRIPTIONS = new Space("subscriptions");
+    public static final Space SUBSCRIPTIONS = new Space("subscriptions");
 
     /** Session number, first place → entries that came together. */
     public static final Space QUEUES = new Space("queues");
 
     /** Session number → how far it is done with its queue. */
-    static final Space QUEUE_STATES = new Space("queue-states");
+    public static final Space QUEUE_STATES = new Space("queue-states");
 
     /** Shard, block number → messages that several queues refer to. */
     public static final Space MESSAGES = new Space("messages");

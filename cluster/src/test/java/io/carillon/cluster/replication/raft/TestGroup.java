@@ -58,8 +58,8 @@ final class TestGroup {
     /** How long a node stalls when it becomes the leader. */
     long loadMillis;
 
-/** For nodes that start from now on. */
-RaftSettings settings;
+    /** For nodes that start from now on. */
+    RaftSettings settings;
 
     private final GroupConfiguration first;
 

@@ -47,8 +47,11 @@ public final class PeerMessageType {
     /** The metadata store: calls, and lossy probes. */
     public static final byte METADATA = 14;
 
+    /** A request: which of the shards led there may have retained topics with these prefixes? */
+    static final byte RETAINED_PROBE = 20;
+
     /** Kinds that this release knows are below. */
-    static final int COUNT = 15;
+    static final int COUNT = 21;
 
     private PeerMessageType() {}
 }

@@ -90,9 +90,14 @@ public final class PeerSender implements Peers, PeerStreams, RaftTransport {
 
     @Override
     public CompletableFuture<PeerMessage> ask(NodeId to, PeerMessage question, long timeoutMillis) {
-        batches.close(to);
-        return ask(to, PeerMessageType.QUESTION, PeerCodec.encode(question), timeoutMillis)
+        return askInOrder(to, PeerMessageType.QUESTION, PeerCodec.encode(question), timeoutMillis)
                 .thenApply(PeerSender::decode);
+    }
+
+    /** Sends a request behind the publications that are batched for the node. */
+    CompletableFuture<byte[]> askInOrder(NodeId to, byte kind, byte[] request, long timeoutMillis) {
+        batches.close(to);
+        return ask(to, kind, request, timeoutMillis);
     }
 
     /** Asks a node; the answer comes on the cluster loop. */

@@ -1,13 +1,12 @@
 package io.carillon.node.cluster.scaling;
 
-import io.carillon.cluster.ownership.DownNodes;
-import java.util.function.LongSupplier;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.CommonSettings;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.Peer;
+import io.carillon.cluster.ownership.DownNodes;
 import io.carillon.cluster.ownership.Leaders;
 import io.carillon.cluster.ownership.NodePlacement;
 import io.carillon.cluster.ownership.NodeState;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,8 +53,8 @@ public final class Scaling {
     /** Shards that get other voters at a time, in the whole cluster. */
     private static final int MOVES_MAX = 4;
 
-/** Many shards are small ones, so more of them move at once. */
-private static final int SHARDS_PER_MOVE = 16;
+    /** Many shards are small ones, so more of them move at once. */
+    private static final int SHARDS_PER_MOVE = 16;
 
     /** Not limited by the plan: each node's log limits what it sends. */
     private static final long FILL_BYTES_PER_SECOND = Long.MAX_VALUE;
@@ -75,15 +75,15 @@ private static final int SHARDS_PER_MOVE = 16;
     private final Loop loop;
     private final ScalingState scalingState = new ScalingState();
     private final ReassignmentLoop rounds;
-private final DownNodes downNodes;
-private final LongSupplier monotonicMillis;
+    private final DownNodes downNodes;
+    private final LongSupplier monotonicMillis;
 
     /** The founders, the nodes that were there since this one started, and who holds replicas. */
     private final Set<NodeId> known = new HashSet<>();
 
     private ScalingRequest own = ScalingRequest.NONE;
     private boolean drained;
-private Set<NodeId> replacing = Set.of();
+    private Set<NodeId> replacing = Set.of();
     private Set<NodeId> mistaken = Set.of();
 
     /** Those that are known and have not departed, for any thread. */
@@ -98,9 +98,10 @@ private Set<NodeId> replacing = Set.of();
      * @param replicas voters that each shard is to have, as this node is configured
      * @param replaceAfterMillis how long a node that is down keeps its replicas; 0 for always
      */
-    public Scaling(Dependencies around, int shards, int replicas, long replaceAfterMillis, CoreHost host) {
-this.downNodes = new DownNodes(replaceAfterMillis);
-this.monotonicMillis = host.monotonicMillis();
+    public Scaling(
+            Dependencies around, int shards, int replicas, long replaceAfterMillis, CoreHost host) {
+        this.downNodes = new DownNodes(replaceAfterMillis);
+        this.monotonicMillis = host.monotonicMillis();
         this.around = around;
         this.shards = shards;
         this.replicas = replicas;
@@ -113,7 +114,9 @@ this.monotonicMillis = host.monotonicMillis();
                         () ->
                                 new ReassignmentPlanner(
                                         new ReassignmentSettings(
-                                                replicas(), Math.max(MOVES_MAX, shards / SHARDS_PER_MOVE), FILL_BYTES_PER_SECOND)),
+                                                replicas(),
+                                                Math.max(MOVES_MAX, shards / SHARDS_PER_MOVE),
+                                                FILL_BYTES_PER_SECOND)),
                         shards,
                         around.leaders(),
                         this::homes,
@@ -177,9 +180,9 @@ this.monotonicMillis = host.monotonicMillis();
     }
 
     /** How many replicas each shard is to have, with the nodes that stay. */
-public int wantedReplicas() {
-return ShardMap.voterCount(Math.max(1, staying(counted())), replicas());
-}
+    public int wantedReplicas() {
+        return ShardMap.voterCount(Math.max(1, staying(counted())), replicas());
+    }
 
     /**
      * The most that any node which is there is configured with: one that differs takes no copy
@@ -316,25 +319,31 @@ return ShardMap.voterCount(Math.max(1, staying(counted())), replicas());
         }
     }
 
-/**
- * A replaced node still counts for the quorum: it may be alive beyond a partition. It keeps its replicas if too few nodes are left to hold them, as shards would only shrink.
- */
-private void findReplaced() {
-Set<NodeId> present = present();
-Set<NodeId> down = new HashSet<>(around.members().hasMajority() ? expected : Set.of());
-down.removeIf(node -> present.contains(node) || !holdsAny(node));
-Set<NodeId> overdue = downNodes.overdue(monotonicMillis.getAsLong(), down);
-Set<NodeId> next = staying(present) >= wantedReplicas() ? overdue : Set.of();
-if (!replacing.containsAll(next)) {
-LOG.warn("{} down for longer than cluster.replaceAfter: rebuilding their replicas on other nodes; restart them, or run carillonctl node remove", next);
-}
-replacing = next;
-}
+    /**
+     * A replaced node still counts for the quorum: it may be alive beyond a partition. It keeps its
+     * replicas if too few nodes are left to hold them, as shards would only shrink.
+     */
+    private void findReplaced() {
+        Set<NodeId> present = present();
+        Set<NodeId> down = new HashSet<>(around.members().hasMajority() ? expected : Set.of());
+        down.removeIf(node -> present.contains(node) || !holdsAny(node));
+        Set<NodeId> overdue = downNodes.overdue(monotonicMillis.getAsLong(), down);
+        Set<NodeId> next = staying(present) >= wantedReplicas() ? overdue : Set.of();
+        if (!replacing.containsAll(next)) {
+            LOG.warn(
+                    "{} down for longer than cluster.replaceAfter: rebuilding their replicas on other nodes; restart them, or run carillonctl node remove",
+                    next);
+        }
+        replacing = next;
+    }
 
-private int staying(Set<NodeId> nodes) {
-Set<NodeId> present = present();
-return (int) nodes.stream().filter(node -> scalingState.of(node, present) == NodeState.Intent.STAYS).count();
-}
+    private int staying(Set<NodeId> nodes) {
+        Set<NodeId> present = present();
+        return (int)
+                nodes.stream()
+                        .filter(node -> scalingState.of(node, present) == NodeState.Intent.STAYS)
+                        .count();
+    }
 
     private void complain() {
         Set<NodeId> now = scalingState.mistaken(present());
@@ -358,8 +367,8 @@ return (int) nodes.stream().filter(node -> scalingState.of(node, present) == Nod
             return Set.of();
         }
         Set<NodeId> present = present();
-Set<NodeId> gone = scalingState.departed(present);
-replacing.stream().filter(node -> !present.contains(node)).forEach(gone::add);
+        Set<NodeId> gone = scalingState.departed(present);
+        replacing.stream().filter(node -> !present.contains(node)).forEach(gone::add);
         Set<NodeState> homes = new HashSet<>();
         for (NodePlacement placement : around.others().homes(around.self())) {
             homes.add(new NodeState(placement, true, scalingState.of(placement.node(), present)));
@@ -367,7 +376,9 @@ replacing.stream().filter(node -> !present.contains(node)).forEach(gone::add);
         for (Ownership shard : around.leaders().all()) {
             for (Voter voter : shard.voters()) {
                 if (gone.contains(voter.node())) {
-                    homes.add(new NodeState(new NodePlacement(voter, ""), false, NodeState.Intent.GONE));
+                    homes.add(
+                            new NodeState(
+                                    new NodePlacement(voter, ""), false, NodeState.Intent.GONE));
                 }
             }
         }

@@ -78,11 +78,11 @@ public final class GroupNode {
     }
 
     /**
- * MicroRaft's settings in its own time.
- *
- * @param storedEntries must fit into its log, even if written under a higher limit
- */
-public static RaftConfig config(RaftSettings settings, int storedEntries) {
+     * MicroRaft's settings in its own time.
+     *
+     * @param storedEntries must fit into its log, even if written under a higher limit
+     */
+    public static RaftConfig config(RaftSettings settings, int storedEntries) {
         RaftSettings.Timing timing = settings.timing();
         long timeoutPeriods =
                 Math.max(2, Math.ceilDiv(timing.electionTimeoutMillis(), timing.heartbeatMillis()));
@@ -92,7 +92,10 @@ public static RaftConfig config(RaftSettings settings, int storedEntries) {
                 .setLeaderElectionTimeoutMillis(1_000)
                 .setAppendEntriesRequestBatchSize(PENDING_ENTRIES_MAX)
                 .setMaxPendingLogEntryCount(PENDING_ENTRIES_MAX)
-                .setCommitCountToTakeSnapshot(Math.max(settings.retention().entriesMax(), storedEntries - PENDING_ENTRIES_MAX))
+                .setCommitCountToTakeSnapshot(
+                        Math.max(
+                                settings.retention().entriesMax(),
+                                storedEntries - PENDING_ENTRIES_MAX))
                 .setTransferSnapshotsFromFollowersEnabled(false)
                 .setRaftNodeReportPublishPeriodSecs(3_600)
                 .build();

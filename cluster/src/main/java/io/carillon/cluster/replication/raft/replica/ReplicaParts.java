@@ -167,7 +167,9 @@ public record ReplicaParts<R>(
         RaftNode.RaftNodeBuilder builder =
                 RaftNode.newBuilder()
                         .setGroupId(group)
-                        .setConfig(GroupNode.config(settings, stored == null ? 0 : stored.entries().size()))
+                        .setConfig(
+                                GroupNode.config(
+                                        settings, stored == null ? 0 : stored.entries().size()))
                         .setTransport(transport)
                         .setStateMachine(applier)
                         .setStore(rows)
