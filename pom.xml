@@ -19,6 +19,7 @@
 
   <!-- Dependencies: benchmarks and node/embedded -> node -> cluster -> storage -> base, and node -> cli -> api-grpc -> base. -->
   <modules>
+    <module>node/testkit</module>
     <module>storage/base</module>
     <module>storage</module>
     <module>cluster</module>
@@ -92,6 +93,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.carillon</groupId>
+        <artifactId>carillon-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.carillon</groupId>
         <artifactId>carillon-base</artifactId>

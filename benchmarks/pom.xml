@@ -23,6 +23,10 @@
       <groupId>io.carillon</groupId>
       <artifactId>carillon-node</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.carillon</groupId>
+      <artifactId>carillon-testkit</artifactId>
+    </dependency>
     <!-- The command lines of all programs here. -->
     <dependency>
       <groupId>info.picocli</groupId>

@@ -205,6 +205,11 @@
       <artifactId>certmanager-model</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.carillon</groupId>
+      <artifactId>carillon-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

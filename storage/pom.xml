@@ -31,5 +31,10 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.carillon</groupId>
+      <artifactId>carillon-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

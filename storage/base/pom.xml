@@ -28,5 +28,10 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.carillon</groupId>
+      <artifactId>carillon-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

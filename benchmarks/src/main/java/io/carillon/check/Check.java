@@ -21,15 +21,15 @@ import io.carillon.check.nemesis.FaultTarget;
 import io.carillon.check.nemesis.Nemesis;
 import io.carillon.check.nemesis.NodesTarget;
 import io.carillon.check.nemesis.Schedule;
-import io.carillon.compare.CompareException;
-import io.carillon.nodes.CommandNode;
-import io.carillon.nodes.Host;
-import io.carillon.nodes.Lan;
-import io.carillon.nodes.Leftovers;
-import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
 import io.carillon.nodes.Nodes.NodeSpec;
 import io.carillon.nodes.WorkFolder;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.cluster.ClusterNode;
+import io.carillon.testing.cluster.Host;
+import io.carillon.testing.cluster.Lan;
+import io.carillon.testing.cluster.Leftovers;
+import io.carillon.testing.cluster.Loopback;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -75,7 +75,7 @@ final class Check {
         return history;
     }
 
-    Verdict run() throws CompareException, IOException, InterruptedException {
+    Verdict run() throws IOException, InterruptedException {
         try (WorkFolder _ = WorkFolder.lock(options.work)) {
             Leftovers.clear();
             // More than there are nodes: somebody may join, and one may become three.
@@ -89,26 +89,25 @@ final class Check {
                     runOnNodes(lan.hosts(), lan);
                 }
             } else {
-                runOnNodes(Nodes.loopback(hosts), null);
+                runOnNodes(Loopback.hosts(hosts), null);
             }
         }
         log("judges");
         return Judge.of(history);
     }
 
-    private void runOnCommand() throws CompareException, IOException, InterruptedException {
+    private void runOnCommand() throws IOException, InterruptedException {
         InetSocketAddress at = options.brokers.getFirst();
         Path log = options.work.resolve("broker.log");
-        try (CommandNode broker = new CommandNode(options.command, at, log)) {
+        try (CommandTarget broker = new CommandTarget(options.command, at, log)) {
             log("starts " + options.command);
-            broker.launch();
-            broker.awaitReady();
-            runLoad(new Brokers(options.brokers), new CommandTarget(broker));
+            broker.awaitReady(0);
+            runLoad(new Brokers(options.brokers), broker);
         }
     }
 
     private void runOnNodes(List<Host> hosts, @Nullable Lan lan)
-            throws CompareException, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         Path folder = options.work.resolve("nodes");
         // In a network of their own the clients come from another host.
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
@@ -129,7 +128,7 @@ final class Check {
             log("starts " + nodes);
             nodes.start();
             own = nodes;
-            Brokers brokers = new Brokers(nodes.all().stream().map(Node::mqtt).toList());
+            Brokers brokers = new Brokers(nodes.nodes().stream().map(ClusterNode::mqtt).toList());
             List<Host> spares = hosts.subList(options.nodes, hosts.size());
             FaultTarget target = new NodesTarget(nodes, lan, spares, brokers, options.otherProgram);
             runLoad(brokers, target);
@@ -137,7 +136,7 @@ final class Check {
     }
 
     private void runLoad(Brokers brokers, @Nullable FaultTarget target)
-            throws CompareException, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         List<ClientPlan> plans = ClientPlans.of(run, (double) options.rate, !options.noShared);
         try (HistoryFile file = new HistoryFile(history);
                 LoadContext context =
@@ -158,7 +157,7 @@ final class Check {
             }
             Load load = new Load(context, plans, options.seed);
             if (!load.connectAll(GATHER_MILLIS_MAX)) {
-                throw new CompareException(
+                throw new HarnessException(
                         "not all clients are let in and granted what they ask for: "
                                 + load.waiting());
             }
@@ -203,7 +202,7 @@ final class Check {
     }
 
     private @Nullable Fleet startFleet(LoadContext context, @Nullable ResourceUsage usage)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         if (options.fleet.devices() == 0) {
             return null;
         }
@@ -221,7 +220,7 @@ final class Check {
         try {
             fleet.delete();
             return true;
-        } catch (CompareException e) {
+        } catch (HarnessException e) {
             log("skipping the check for leaks: " + e.getMessage());
             return false;
         }
@@ -237,7 +236,7 @@ final class Check {
             } else {
                 log("not all sessions can be ended, so what nodes hold then is not known");
             }
-        } catch (CompareException e) {
+        } catch (HarnessException e) {
             log("what nodes hold is not known: " + e.getMessage());
         }
     }
@@ -254,7 +253,7 @@ final class Check {
     }
 
     private void injectFaults(LoadContext context, @Nullable FaultTarget target)
-            throws CompareException, IOException, InterruptedException {
+            throws IOException, InterruptedException {
         if (!options.faultsFrom.isEmpty()) {
             try (BufferedReader lines = Files.newBufferedReader(Path.of(options.faultsFrom))) {
                 new ExternalFaults(context::nanos, context::record).follow(lines);
@@ -268,7 +267,7 @@ final class Check {
             Nemesis nemesis = new Nemesis(target, schedule, context::nanos, context::record);
             try {
                 nemesis.runUntil(until);
-            } catch (CompareException e) {
+            } catch (HarnessException e) {
                 String why = String.valueOf(e.getMessage());
                 log(why);
                 String what = why.lines().findFirst().orElse(why);

@@ -12,7 +12,7 @@ import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.report.JsonReport;
 import io.carillon.check.report.TextReport;
 import io.carillon.check.report.TimelinePicture;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +110,7 @@ public final class CheckMain implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CompareException, IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (list) {
             for (FaultKind kind : FaultKind.values()) {
                 System.out.printf("%-12s %s%n", kind.label(), kind.description());
@@ -119,7 +119,7 @@ public final class CheckMain implements Callable<Integer> {
         }
         if (judge != null) {
             if (spec.commandLine().getParseResult().matchedOptions().size() > 1) {
-                throw new CompareException("--judge goes without other options");
+                throw new HarnessException("--judge goes without other options");
             }
             return print(Judge.of(judge));
         }

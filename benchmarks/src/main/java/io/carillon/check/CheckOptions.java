@@ -5,7 +5,7 @@ import io.carillon.check.fleet.FleetOptions;
 import io.carillon.check.fleet.FleetSize;
 import io.carillon.check.nemesis.FaultKind;
 import io.carillon.check.nemesis.FaultKind.Requirement;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +160,7 @@ final class CheckOptions {
     }
 
     /** Checks how the options go together, and derives the rest. Call it once, after parsing. */
-    void validate() throws CompareException {
+    void validate() {
         work = work.toAbsolutePath().normalize();
         for (String broker : brokerList.isEmpty() ? new String[0] : brokerList.split(",")) {
             brokers.add(address(broker));
@@ -213,7 +213,7 @@ final class CheckOptions {
                 && settings.stream().noneMatch(each -> each.matches("cluster\\.replicas=[12]"));
     }
 
-    private List<FaultKind> parseFaults(String text) throws CompareException {
+    private List<FaultKind> parseFaults(String text) {
         return switch (text) {
             case "none" -> List.of();
             case "all" ->
@@ -234,9 +234,9 @@ final class CheckOptions {
         };
     }
 
-    private FaultKind parseFault(String name) throws CompareException {
+    private FaultKind parseFault(String name) {
         String unknown = "there is no fault '%s'; there are %s".formatted(name, FaultKind.labels());
-        FaultKind kind = FaultKind.of(name).orElseThrow(() -> new CompareException(unknown));
+        FaultKind kind = FaultKind.of(name).orElseThrow(() -> new HarnessException(unknown));
         String needed = kind == FaultKind.GROW ? "--nodes 1" : "more nodes than " + nodes;
         require(kind.fits(nodes), name + " takes " + needed);
         require(
@@ -245,7 +245,7 @@ final class CheckOptions {
         return kind;
     }
 
-    private static InetSocketAddress address(String broker) throws CompareException {
+    private static InetSocketAddress address(String broker) {
         int colon = broker.lastIndexOf(':');
         if (colon < 0) {
             return new InetSocketAddress(broker, MQTT_PORT);
@@ -254,13 +254,13 @@ final class CheckOptions {
             int port = Integer.parseInt(broker.substring(colon + 1));
             return new InetSocketAddress(broker.substring(0, colon), port);
         } catch (IllegalArgumentException e) {
-            throw new CompareException("--brokers takes HOST:PORT, not '" + broker + "'", e);
+            throw new HarnessException("--brokers takes HOST:PORT, not '" + broker + "'", e);
         }
     }
 
-    private static void require(boolean condition, String message) throws CompareException {
+    private static void require(boolean condition, String message) {
         if (!condition) {
-            throw new CompareException(message);
+            throw new HarnessException(message);
         }
     }
 }

@@ -3,9 +3,9 @@ package io.carillon.check;
 import io.carillon.check.history.Event;
 import io.carillon.check.history.Resource;
 import io.carillon.check.load.LoadContext;
-import io.carillon.compare.CompareException;
-import io.carillon.nodes.Node;
+import io.carillon.nodes.Footprint;
 import io.carillon.nodes.Nodes;
+import io.carillon.testing.cluster.ClusterNode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -29,7 +29,7 @@ final class ResourceUsage {
     }
 
     /** Records what they hold while no client has come. */
-    void recordBaseline() throws CompareException, InterruptedException {
+    void recordBaseline() throws InterruptedException {
         before = all();
         // Those of a sink are there from the start, and go with their shards to any node.
         for (Resource led : List.of(Resource.SESSIONS, Resource.SUBSCRIPTIONS)) {
@@ -40,7 +40,7 @@ final class ResourceUsage {
     }
 
     /** Measures heap and disk again, after a fleet has filled caches, pools and logs. */
-    void recordFootprintBaseline() throws CompareException, InterruptedException {
+    void recordFootprintBaseline() throws InterruptedException {
         List<Map<Resource, Long>> now = all();
         for (int node = 0; node < now.size(); node++) {
             now.get(node).keySet().retainAll(Set.of(Resource.HEAP_BYTES, Resource.DISK_BYTES));
@@ -50,7 +50,7 @@ final class ResourceUsage {
     }
 
     /** Gives them that time to let go of it all, and records what they hold then. */
-    void awaitDrained(long millisMax) throws CompareException, InterruptedException {
+    void awaitDrained(long millisMax) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         List<Map<Resource, Long>> now = all();
         while (!isDrained(now) && System.nanoTime() < end) {
@@ -75,13 +75,13 @@ final class ResourceUsage {
         return true;
     }
 
-    private List<Map<Resource, Long>> all() throws CompareException, InterruptedException {
+    private List<Map<Resource, Long>> all() throws InterruptedException {
         List<Map<Resource, Long>> all = new ArrayList<>();
-        for (Node node : nodes.all()) {
+        for (ClusterNode node : nodes.nodes()) {
             node.awaitReady();
             Map<Resource, Long> held = new EnumMap<>(Resource.class);
             for (Resource measure : Resource.values()) {
-                if (measure != Resource.HEAP_BYTES || Node.canReportHeap()) {
+                if (measure != Resource.HEAP_BYTES || Footprint.canReportHeap()) {
                     held.put(measure, amount(node, measure));
                 }
             }
@@ -90,11 +90,10 @@ final class ResourceUsage {
         return all;
     }
 
-    private static long amount(Node node, Resource measure)
-            throws CompareException, InterruptedException {
+    private static long amount(ClusterNode node, Resource measure) throws InterruptedException {
         return switch (measure) {
-            case HEAP_BYTES -> node.heapBytes();
-            case DISK_BYTES -> node.diskBytes();
+            case HEAP_BYTES -> Footprint.heapBytes(node.pid());
+            case DISK_BYTES -> Footprint.diskBytes(node.dataDir());
             case CONNECTIONS,
                     CLIENTS,
                     SESSIONS,
@@ -107,7 +106,7 @@ final class ResourceUsage {
                     ROUTES,
                     UNCOMMITTED_BYTES,
                     UNANSWERED_BYTES ->
-                    (long) node.metric(measure.metric());
+                    (long) node.metricOrZero(measure.metric());
         };
     }
 

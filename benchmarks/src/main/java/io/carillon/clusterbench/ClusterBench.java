@@ -1,6 +1,5 @@
 package io.carillon.clusterbench;
 
-import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
 import io.carillon.nodes.Nodes;
 import java.io.IOException;
@@ -24,7 +23,7 @@ final class ClusterBench {
         this.loads = new Loads(project, page, quick ? 5 : 20);
     }
 
-    void measure(Set<String> parts) throws CompareException, IOException, InterruptedException {
+    void measure(Set<String> parts) throws IOException, InterruptedException {
         if (parts.contains("form")) {
             timings.form(quick ? 2 : 5);
         }
@@ -58,7 +57,7 @@ final class ClusterBench {
     }
 
     /** The same traffic on one node, on three with each pair at one of them, and across them. */
-    private void cross() throws CompareException, InterruptedException {
+    private void cross() throws InterruptedException {
         try (Nodes one = Nodes.start(project, 1)) {
             for (int qos = 0; qos <= 2; qos++) {
                 loads.pairs(one, "one node", qos, false);
@@ -75,7 +74,7 @@ final class ClusterBench {
     }
 
     private void durable(String where, int count, String fsync, int replicas)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         List<String> settings = new ArrayList<>(List.of("storage.fsync=" + fsync));
         if (count > 1) {
             settings.add("cluster.replicas=" + replicas);
@@ -91,14 +90,12 @@ final class ClusterBench {
     private void measureRoundTrips(String where, Nodes nodes) throws IOException {
         page.note(
                 "idle memory of a node, %s: %,d MiB"
-                        .formatted(
-                                where, (nodes.usage().residentBytes() / nodes.all().size()) >> 20));
+                        .formatted(where, (nodes.usage().residentBytes() / nodes.size()) >> 20));
         timings.takeover(nodes, where, quick ? 300 : 3_000);
         timings.subscribe(nodes, where, quick ? 200 : 1_000);
     }
 
-    private void measureThreeNodes(Set<String> parts)
-            throws CompareException, IOException, InterruptedException {
+    private void measureThreeNodes(Set<String> parts) throws IOException, InterruptedException {
         try (Nodes nodes = Nodes.start(project, 3)) {
             if (parts.contains("moments")) {
                 measureRoundTrips("three nodes", nodes);

@@ -2,8 +2,8 @@ package io.carillon.clusterbench;
 
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.bench.report.Machine;
-import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +41,10 @@ public final class ClusterBenchMain implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CompareException, IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         List<String> parts = List.of(only.split(","));
         if (!List.of(PARTS.split(",")).containsAll(parts)) {
-            throw new CompareException("--only takes some of " + PARTS + ", not '" + only + "'");
+            throw new HarnessException("--only takes some of " + PARTS + ", not '" + only + "'");
         }
         Project project = Project.of(Path.of(System.getProperty(FOLDER, "benchmarks")));
         Files.createDirectories(project.work());

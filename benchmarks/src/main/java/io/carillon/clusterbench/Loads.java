@@ -1,9 +1,9 @@
 package io.carillon.clusterbench;
 
-import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
 import io.carillon.compare.RunReport;
 import io.carillon.nodes.Nodes;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +34,7 @@ final class Loads {
     }
 
     /** Connected pairs, 20 of them, with 100 messages on their way each. */
-    void pairs(Nodes nodes, String where, int qos, boolean apart)
-            throws CompareException, InterruptedException {
+    void pairs(Nodes nodes, String where, int qos, boolean apart) throws InterruptedException {
         List<String> words = words("pairs --pairs 20 --payload 64 --window 100 --qos " + qos);
         words.addAll(
                 List.of("--seconds", Integer.toString(seconds), "--warmup", "2", "--steady", "60"));
@@ -51,8 +50,7 @@ final class Loads {
     }
 
     /** The same pairs on schedule, far from what the nodes can do. */
-    void latency(Nodes nodes, String where, int qos, boolean apart)
-            throws CompareException, InterruptedException {
+    void latency(Nodes nodes, String where, int qos, boolean apart) throws InterruptedException {
         List<String> words = words("latency --pairs 20 --payload 64 --rate 2000 --qos " + qos);
         words.addAll(
                 List.of("--seconds", Integer.toString(seconds), "--warmup", "2", "--steady", "60"));
@@ -68,8 +66,7 @@ final class Loads {
     }
 
     /** Durable messages to sessions whose clients are away, acknowledged when they are stored. */
-    void durable(Nodes nodes, String where, int qos, int count)
-            throws CompareException, InterruptedException {
+    void durable(Nodes nodes, String where, int qos, int count) throws InterruptedException {
         List<String> words = words("offline --pairs 20 --payload 64 --window 100 --qos " + qos);
         words.addAll(List.of("--count", Integer.toString(count)));
         RunReport report = runWarm(nodes, words);
@@ -84,8 +81,7 @@ final class Loads {
     }
 
     /** One publisher with one durable message on its way: the time is that to the last answer. */
-    void durableSingle(Nodes nodes, String where, int qos, int count)
-            throws CompareException, InterruptedException {
+    void durableSingle(Nodes nodes, String where, int qos, int count) throws InterruptedException {
         List<String> words = words("offline --pairs 1 --payload 64 --window 1 --qos " + qos);
         words.addAll(List.of("--count", Integer.toString(count)));
         RunReport report = runWarm(nodes, words);
@@ -100,8 +96,7 @@ final class Loads {
     }
 
     /** Filters that match nothing, and what each takes of all nodes' memory. */
-    void routes(Nodes nodes, String where, int filters)
-            throws CompareException, InterruptedException {
+    void routes(Nodes nodes, String where, int filters) throws InterruptedException {
         List<String> words = words("wildcards --pairs 1 --payload 64 --seconds 1 --warmup 0");
         words.addAll(List.of("--filters", Integer.toString(filters), "--connections", "100"));
         RunReport report = run(nodes, words, false);
@@ -129,8 +124,7 @@ final class Loads {
     }
 
     /** Repeats a load that is counted for as long as the nodes get faster by it. */
-    private RunReport runWarm(Nodes nodes, List<String> words)
-            throws CompareException, InterruptedException {
+    private RunReport runWarm(Nodes nodes, List<String> words) throws InterruptedException {
         double best = 0;
         while (true) {
             RunReport report = run(nodes, words, true);
@@ -143,7 +137,7 @@ final class Loads {
     }
 
     private RunReport run(Nodes nodes, List<String> words, boolean apart)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         Path json = project.work().resolve("run.json");
         Path log = project.work().resolve("run.log");
         List<String> command = new ArrayList<>(List.of(project.generator().toString()));
@@ -163,14 +157,14 @@ final class Loads {
             boolean ended = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             process.destroyForcibly();
             if (!ended || process.exitValue() > FAULTS_FOUND) {
-                throw new CompareException(
+                throw new HarnessException(
                         String.join(" ", command) + " failed:\n" + Files.readString(log));
             }
             RunReport report = RunReport.read(json);
             report.faults().forEach(fault -> page.note("FAULT of " + words + ": " + fault));
             return report;
         } catch (IOException e) {
-            throw new CompareException("the load generator cannot be run: " + e.getMessage(), e);
+            throw new HarnessException("the load generator cannot be run: " + e.getMessage(), e);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.carillon.clusterbench;
 
-import io.carillon.compare.CompareException;
 import io.carillon.compare.Project;
-import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.cluster.ClusterNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -33,13 +33,13 @@ final class Timings {
     }
 
     /** From nothing, and from the disks after all were killed at once, until all are ready. */
-    void form(int rounds) throws CompareException, InterruptedException {
+    void form(int rounds) throws InterruptedException {
         Durations first = new Durations();
         Durations again = new Durations();
         for (int i = 0; i < rounds; i++) {
             try (Nodes nodes = Nodes.of(project, 3)) {
                 first.add(startNanos(nodes));
-                nodes.kill();
+                nodes.nodes().forEach(ClusterNode::kill);
                 again.add(startNanos(nodes));
             }
         }
@@ -47,7 +47,7 @@ final class Timings {
         page.time("form, all killed before", "three nodes", again);
     }
 
-    private static long startNanos(Nodes nodes) throws CompareException, InterruptedException {
+    private static long startNanos(Nodes nodes) throws InterruptedException {
         long began = System.nanoTime();
         nodes.start();
         return System.nanoTime() - began;
@@ -56,7 +56,7 @@ final class Timings {
     /** One client id goes from node to node while its last connection is open. */
     void takeover(Nodes nodes, String where, int count) throws IOException {
         Durations times = new Durations();
-        List<Node> all = nodes.all();
+        List<ClusterNode> all = nodes.nodes();
         BlockingClient last = new BlockingClient(all.getFirst().mqtt());
         last.connect("wanderer");
         for (int i = 1; i <= 2 * count; i++) {
@@ -79,7 +79,7 @@ final class Timings {
     void subscribe(Nodes nodes, String where, int count) throws IOException {
         Durations times = new Durations();
         int number = 0;
-        for (Node node : nodes.all()) {
+        for (ClusterNode node : nodes.nodes()) {
             try (BlockingClient client = new BlockingClient(node.mqtt())) {
                 client.connect("subscriber");
                 for (int i = 0; i < 2 * count; i++) {
@@ -95,17 +95,16 @@ final class Timings {
     }
 
     /** From kill -9 of each node in turn until sessions of all shards can be attached. */
-    void failover(Nodes nodes, int rounds)
-            throws CompareException, IOException, InterruptedException {
+    void failover(Nodes nodes, int rounds) throws IOException, InterruptedException {
         for (int i = 0; i < SESSIONS; i++) {
-            try (BlockingClient client = new BlockingClient(nodes.all().getFirst().mqtt())) {
+            try (BlockingClient client = new BlockingClient(nodes.node(0).mqtt())) {
                 client.connect("session-" + i);
             }
         }
         Durations times = new Durations();
         for (int round = 0; round < rounds; round++) {
-            Node victim = nodes.all().get(round % nodes.all().size());
-            List<Node> others = nodes.others(victim);
+            ClusterNode victim = nodes.node(round % nodes.size());
+            List<ClusterNode> others = nodes.others(victim);
             victim.kill();
             times.add(untilAllAnswer(others));
             nodes.start();
@@ -113,7 +112,7 @@ final class Timings {
         page.time("kill -9 until all shards answer", "three nodes", times);
     }
 
-    private static long untilAllAnswer(List<Node> nodes) throws CompareException {
+    private static long untilAllAnswer(List<ClusterNode> nodes) {
         long began = System.nanoTime();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Void>> all = new ArrayList<>();
@@ -125,7 +124,7 @@ final class Timings {
             all.forEach(CompletableFuture::join);
             return System.nanoTime() - began;
         } catch (CompletionException e) {
-            throw new CompareException(String.valueOf(e.getMessage()), e);
+            throw new HarnessException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -147,9 +146,8 @@ final class Timings {
     }
 
     /** From SIGTERM until the process has ended, with that many clients connected to it. */
-    void drain(Nodes nodes, int clients)
-            throws CompareException, IOException, InterruptedException {
-        Node leaving = nodes.all().getFirst();
+    void drain(Nodes nodes, int clients) throws IOException, InterruptedException {
+        ClusterNode leaving = nodes.node(0);
         Path log = project.work().resolve("idle.log");
         Process load =
                 new ProcessBuilder(
@@ -165,9 +163,9 @@ final class Timings {
                         .redirectOutput(log.toFile())
                         .start();
         try {
-            while (leaving.metric("carillon_connections") < clients) {
+            while (leaving.metricOrZero("carillon_connections") < clients) {
                 if (load.waitFor(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
-                    throw new CompareException("the idle clients ended early; see " + log);
+                    throw new HarnessException("the idle clients ended early; see " + log);
                 }
             }
             Durations times = new Durations();

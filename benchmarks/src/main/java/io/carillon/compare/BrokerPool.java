@@ -1,6 +1,7 @@
 package io.carillon.compare;
 
 import io.carillon.bench.report.ProcessUsage;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,8 +34,7 @@ final class BrokerPool implements AutoCloseable {
     }
 
     /** The broker as the load needs it: alone or as a cluster, and fresh if it asks for that. */
-    synchronized Target target(Broker broker, LoadCase load)
-            throws CompareException, InterruptedException {
+    synchronized Target target(Broker broker, LoadCase load) throws InterruptedException {
         List<Broker> nodes = load.section() == Section.CLUSTER ? broker.nodes() : List.of(broker);
         List<RunningBroker> now = running.get(broker.name());
         if (now == null || load.fresh() || !alive(broker.name()) || now.size() != nodes.size()) {
@@ -51,7 +51,7 @@ final class BrokerPool implements AutoCloseable {
     }
 
     /** The resident memory of each broker that runs. */
-    synchronized Map<String, Long> memoryBytes() throws CompareException {
+    synchronized Map<String, Long> memoryBytes() {
         Map<String, Long> bytes = new LinkedHashMap<>();
         for (String name : running.keySet()) {
             bytes.put(name, usage(name::equals).residentBytes());
@@ -60,11 +60,11 @@ final class BrokerPool implements AutoCloseable {
     }
 
     /** CPU time used so far by all but that one, in µs. */
-    synchronized long othersMicros(String name) throws CompareException {
+    synchronized long othersMicros(String name) {
         return usage(other -> !other.equals(name)).cpuMicros();
     }
 
-    private ProcessUsage usage(Predicate<String> names) throws CompareException {
+    private ProcessUsage usage(Predicate<String> names) {
         List<Long> pids =
                 running.entrySet().stream()
                         .filter(each -> names.test(each.getKey()))
@@ -75,14 +75,14 @@ final class BrokerPool implements AutoCloseable {
         try {
             return ProcessUsage.of(pids);
         } catch (IOException e) {
-            throw new CompareException("a broker that was idle has ended", e);
+            throw new HarnessException("a broker that was idle has ended", e);
         }
     }
 
     /**
      * Waits until all but that one do nothing any more, such as tidying up, or for some seconds.
      */
-    void awaitIdle(String name) throws CompareException, InterruptedException {
+    void awaitIdle(String name) throws InterruptedException {
         long before = othersMicros(name);
         for (int i = 0; i < IDLE_LOOKS_MAX; i++) {
             TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
@@ -97,7 +97,7 @@ final class BrokerPool implements AutoCloseable {
     private void stop(String name) {
         List<RunningBroker> nodes = running.remove(name);
         if (nodes != null) {
-            nodes.forEach(node -> node.process().destroy()); // none waits for the others
+            nodes.forEach(node -> node.process().sendTerm()); // none waits for the others
             nodes.forEach(RunningBroker::close);
         }
     }

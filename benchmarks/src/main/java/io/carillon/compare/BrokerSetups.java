@@ -1,6 +1,9 @@
 package io.carillon.compare;
 
 import io.carillon.config.Version;
+import io.carillon.testing.Commands;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.InstalledProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,15 +42,15 @@ final class BrokerSetups {
     /** Configures one broker, if it is installed. */
     @FunctionalInterface
     private interface BrokerSetup {
-        Broker make() throws CompareException, InterruptedException;
+        Broker make() throws InterruptedException;
     }
 
     /**
      * Those that were asked for and can be had, Carillon first.
      *
-     * @throws CompareException if a name is unknown, or if Carillon itself cannot be had
+     * @throws HarnessException if a name is unknown, or if Carillon itself cannot be had
      */
-    List<Broker> brokers() throws CompareException, InterruptedException {
+    List<Broker> brokers() throws InterruptedException {
         Map<String, BrokerSetup> setups = new LinkedHashMap<>();
         setups.put(
                 "carillon",
@@ -61,7 +64,7 @@ final class BrokerSetups {
         setups.put("relay", this::relay);
         Set<String> names = options.brokers().isEmpty() ? setups.keySet() : options.brokers();
         if (!setups.keySet().containsAll(names)) {
-            throw new CompareException("--brokers takes some of " + setups.keySet());
+            throw new HarnessException("--brokers takes some of " + setups.keySet());
         }
         List<Broker> brokers = new ArrayList<>();
         for (Map.Entry<String, BrokerSetup> setup : setups.entrySet()) {
@@ -78,8 +81,7 @@ final class BrokerSetups {
     }
 
     /** Another build of Carillon: its program, and settings. */
-    private Broker build(String name, List<String> words)
-            throws CompareException, InterruptedException {
+    private Broker build(String name, List<String> words) throws InterruptedException {
         Path program = executable(Path.of(words.getFirst()));
         List<String> settings = words.subList(1, words.size());
         String version =
@@ -93,10 +95,10 @@ final class BrokerSetups {
     }
 
     private void add(List<Broker> brokers, String name, BrokerSetup setup)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         try {
             brokers.add(setup.make());
-        } catch (CompareException e) {
+        } catch (HarnessException e) {
             if (name.equals("carillon")) {
                 throw e;
             }
@@ -104,7 +106,7 @@ final class BrokerSetups {
         }
     }
 
-    private Broker mosquitto() throws CompareException, InterruptedException {
+    private Broker mosquitto() throws InterruptedException {
         Path program = program("mosquitto", "Debian's package is mosquitto");
         BrokerFolder folder = folder("mosquitto");
         folder.write(
@@ -138,7 +140,7 @@ final class BrokerSetups {
                 List.of(program.toString(), "-c", MOSQUITTO));
     }
 
-    private Broker flashMq() throws CompareException, InterruptedException {
+    private Broker flashMq() throws InterruptedException {
         Path program = program("flashmq", "flashmq.org has packages");
         BrokerFolder folder = folder("flashmq");
         folder.write(
@@ -178,7 +180,7 @@ final class BrokerSetups {
                 List.of(program.toString(), "--config-file", FLASHMQ));
     }
 
-    private Broker hiveMq() throws CompareException, InterruptedException {
+    private Broker hiveMq() throws InterruptedException {
         List<String> command =
                 new MavenLibrary(
                                 project.work(),
@@ -191,7 +193,7 @@ final class BrokerSetups {
                 "hivemq", options.hiveMqVersion, "in memory", folder, "config.xml", command);
     }
 
-    private Broker artemis() throws CompareException, InterruptedException {
+    private Broker artemis() throws InterruptedException {
         List<String> command =
                 new MavenLibrary(
                                 project.work(),
@@ -211,7 +213,7 @@ final class BrokerSetups {
                 .only(Broker.Loads.QUEUES);
     }
 
-    private Broker relay() throws CompareException {
+    private Broker relay() {
         BrokerFolder folder = BrokerFolder.make(project.work().resolve("relay"));
         List<String> command =
                 List.of(
@@ -233,23 +235,23 @@ final class BrokerSetups {
                 Broker.Loads.PAIRS);
     }
 
-    private BrokerFolder folder(String name) throws CompareException, InterruptedException {
+    private BrokerFolder folder(String name) throws InterruptedException {
         BrokerFolder folder = BrokerFolder.make(project.work().resolve(name));
         TlsFiles.make(folder.path());
         return folder;
     }
 
-    private Path program(String name, String advice) throws CompareException {
+    private Path program(String name, String advice) {
         Path given = options.programs.get(name);
         return given != null
                 ? executable(given)
-                : Programs.find(name)
-                        .orElseThrow(() -> new CompareException("not installed (" + advice + ")"));
+                : InstalledProgram.search(name)
+                        .orElseThrow(() -> new HarnessException("not installed (" + advice + ")"));
     }
 
-    private static Path executable(Path file) throws CompareException {
+    private static Path executable(Path file) {
         if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
-            throw new CompareException(file + " is no program");
+            throw new HarnessException(file + " is no program");
         }
         return file.toAbsolutePath();
     }
@@ -257,8 +259,8 @@ final class BrokerSetups {
     private String version(Path program, String option) throws InterruptedException {
         try {
             List<String> command = List.of(program.toString(), option);
-            return firstNumber(Programs.output(project.work(), 10, command));
-        } catch (CompareException e) {
+            return firstNumber(Commands.runIn(project.work(), 10, command));
+        } catch (HarnessException e) {
             // Some print their help and call that a failure.
             return firstNumber(String.valueOf(e.getMessage()));
         }

@@ -1,6 +1,6 @@
 package io.carillon.compare;
 
-import io.carillon.nodes.FreePorts;
+import io.carillon.testing.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ record CarillonSetup(Path work, String name, Path program, List<String> settings
                 maxBytes: 1TiB
             """;
 
-    Broker broker(String version) throws CompareException, InterruptedException {
+    Broker broker(String version) throws InterruptedException {
         BrokerFolder alone = BrokerFolder.make(work.resolve(name));
         TlsFiles.make(alone.path());
         List<Integer> memberPorts = new ArrayList<>();
@@ -73,8 +73,7 @@ record CarillonSetup(Path work, String name, Path program, List<String> settings
         return node(version, alone, List.of()).withNodes(nodes);
     }
 
-    private Broker node(String version, BrokerFolder folder, List<String> more)
-            throws CompareException {
+    private Broker node(String version, BrokerFolder folder, List<String> more) {
         folder.write(FILE, CONFIGURATION);
         List<String> command = new ArrayList<>(List.of(program.toString(), "--config", FILE));
         more.forEach(each -> command.addAll(List.of("--set", each)));

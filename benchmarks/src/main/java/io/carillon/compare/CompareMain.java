@@ -38,7 +38,7 @@ public final class CompareMain implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CompareException, IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (options.list) {
             System.out.print(LoadCases.list(LoadCases.all(new Options())));
             return GOOD;
@@ -80,7 +80,7 @@ public final class CompareMain implements Callable<Integer> {
 
     private Results measure(
             List<Broker> brokers, Generator generator, ResultFiles files, List<LoadCase> loads)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         try (BrokerPool pool = new BrokerPool(brokers)) {
             // Ctrl-C leaves no broker behind.
             Thread end = new Thread(pool::close, "end");

@@ -2,6 +2,7 @@ package io.carillon.compare;
 
 import io.carillon.bench.picture.Numbers;
 import io.carillon.bench.report.ProcessUsage;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,8 +31,7 @@ final class Comparison {
     }
 
     /** Runs to the end; a run that fails is an outcome too. */
-    Results run(List<LoadCase> loads, int rounds, int restSeconds)
-            throws CompareException, InterruptedException {
+    Results run(List<LoadCase> loads, int rounds, int restSeconds) throws InterruptedException {
         List<LoadCase> alone =
                 loads.stream().filter(load -> load.section() != Section.CLUSTER).toList();
         interleave(alone.stream().filter(load -> !load.fresh()).toList(), rounds);
@@ -79,7 +79,7 @@ final class Comparison {
         }
         try {
             add(load, measureUndisturbed(load, broker, round));
-        } catch (CompareException e) {
+        } catch (HarnessException e) {
             String cause = pool.alive(broker.name()) ? "" : "the broker has ended: ";
             add(load, Outcome.failed(load.name(), broker.name(), round, cause + e.getMessage()));
         }
@@ -87,7 +87,7 @@ final class Comparison {
 
     /** A broker at rest may begin to tidy up at any time; then the run is made again. */
     private Outcome measureUndisturbed(LoadCase load, Broker broker, int round)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         for (int tries = 1; ; tries++) {
             Outcome outcome = measure(broker.share(load), pool.target(broker, load), round);
             boolean faulty = !outcome.report().orElseThrow().faults().isEmpty();
@@ -101,13 +101,12 @@ final class Comparison {
             throws InterruptedException {
         try {
             return measure(load, Target.of(broker), round);
-        } catch (CompareException e) {
+        } catch (HarnessException e) {
             return Outcome.failed(load.name(), broker.name(), round, "" + e.getMessage());
         }
     }
 
-    private Outcome measure(LoadCase load, Target target, int round)
-            throws CompareException, InterruptedException {
+    private Outcome measure(LoadCase load, Target target, int round) throws InterruptedException {
         Path json = raw.resolve(load.name() + "-" + target.name() + "-" + round + ".json");
         pool.awaitIdle(target.name());
         if (!load.timed()) {
@@ -128,14 +127,14 @@ final class Comparison {
                 others);
     }
 
-    private static long memoryBytes(Target target) throws CompareException {
+    private static long memoryBytes(Target target) {
         if (target.pid().isEmpty()) {
             return 0;
         }
         try {
             return ProcessUsage.of(target.pids()).residentBytes();
         } catch (IOException e) {
-            throw new CompareException("the broker has ended after the run", e);
+            throw new HarnessException("the broker has ended after the run", e);
         }
     }
 

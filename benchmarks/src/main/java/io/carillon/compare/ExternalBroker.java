@@ -1,5 +1,6 @@
 package io.carillon.compare;
 
+import io.carillon.testing.HarnessException;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,12 +19,12 @@ record ExternalBroker(String name, String host, int port, OptionalLong pid) {
     /**
      * Reads {@code name=host:port} or {@code name=host:port:pid}.
      *
-     * @throws CompareException if it is neither
+     * @throws HarnessException if it is neither
      */
-    static ExternalBroker parse(String text) throws CompareException {
+    static ExternalBroker parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches() || port(matcher) > 65_535 || port(matcher) == 0) {
-            throw new CompareException(
+            throw new HarnessException(
                     "a broker is given as NAME=HOST:PORT or NAME=HOST:PORT:PID, for example"
                             + " emq=127.0.0.1:1883:4711, not '"
                             + text

@@ -1,5 +1,6 @@
 package io.carillon.compare;
 
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,10 +27,9 @@ record Generator(Path program, Path folder, int seconds, int warmup, int steady)
      * Puts a load on a broker.
      *
      * @param json where its report is kept
-     * @throws CompareException if there is no report; the message says why
+     * @throws HarnessException if there is no report; the message says why
      */
-    RunReport run(LoadCase load, Target target, Path json)
-            throws CompareException, InterruptedException {
+    RunReport run(LoadCase load, Target target, Path json) throws InterruptedException {
         Path log = folder.resolve("generator.log");
         try {
             Files.deleteIfExists(json);
@@ -43,14 +43,14 @@ record Generator(Path program, Path folder, int seconds, int warmup, int steady)
                     process.waitFor(seconds + warmup + steady + MORE_SECONDS, TimeUnit.SECONDS);
             process.destroyForcibly();
             if (!ended) {
-                throw new CompareException("did not end in time");
+                throw new HarnessException("did not end in time");
             }
             if (process.exitValue() > FAULTS_FOUND) {
-                throw new CompareException(lastLine(log));
+                throw new HarnessException(lastLine(log));
             }
             return RunReport.read(json);
         } catch (IOException e) {
-            throw new CompareException("the load generator cannot be run: " + e.getMessage(), e);
+            throw new HarnessException("the load generator cannot be run: " + e.getMessage(), e);
         }
     }
 
@@ -60,7 +60,7 @@ record Generator(Path program, Path folder, int seconds, int warmup, int steady)
      * @param isNew true if the broker has not had it: then for as long as it gets faster by it
      */
     void warmUp(LoadCase load, Target target, Path json, boolean isNew)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(steady);
         Figure figure = load.figures().getFirst();
         double best = 0;
@@ -74,13 +74,13 @@ record Generator(Path program, Path folder, int seconds, int warmup, int steady)
         }
     }
 
-    List<String> command(LoadCase load, Target target, Path json) throws CompareException {
+    List<String> command(LoadCase load, Target target, Path json) {
         List<String> command = new ArrayList<>();
         command.add(program.toString());
         command.addAll(load.words());
         int port = target.port();
         if (load.tls()) {
-            port = target.tlsPort().orElseThrow(() -> new CompareException("no TLS port known"));
+            port = target.tlsPort().orElseThrow(() -> new HarnessException("no TLS port known"));
             command.addAll(List.of("--tls", "--insecure"));
         }
         if (load.timed()) {

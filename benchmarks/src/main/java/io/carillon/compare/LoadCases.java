@@ -1,5 +1,6 @@
 package io.carillon.compare;
 
+import io.carillon.testing.HarnessException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,16 +21,16 @@ final class LoadCases {
     /**
      * The loads that were asked for.
      *
-     * @throws CompareException if one of those names is unknown
+     * @throws HarnessException if one of those names is unknown
      */
-    static List<LoadCase> of(Options options) throws CompareException {
+    static List<LoadCase> of(Options options) {
         List<LoadCase> all = all(options);
         Set<String> known = new LinkedHashSet<>();
         all.forEach(load -> known.add(group(load)));
         all.forEach(load -> known.add(load.name()));
         for (String name : options.scenarios()) {
             if (!known.contains(name)) {
-                throw new CompareException(
+                throw new HarnessException(
                         "there is no scenario '%s'; there are %s"
                                 .formatted(name, String.join(", ", known)));
             }

@@ -1,5 +1,8 @@
 package io.carillon.compare;
 
+import io.carillon.testing.Commands;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +27,9 @@ record MavenLibrary(Path work, String version, List<String> artifacts) {
     /**
      * How it is started in its folder, on the Java that runs this.
      *
-     * @throws CompareException if Maven cannot get it
+     * @throws HarnessException if Maven cannot get it
      */
-    List<String> command(Class<?> main) throws CompareException, InterruptedException {
+    List<String> command(Class<?> main) throws InterruptedException {
         Path folder = work.resolve(artifacts.getFirst().replace(':', '-') + "-" + version);
         Path jars = folder.resolve("lib");
         Path complete = folder.resolve("complete");
@@ -39,7 +42,7 @@ record MavenLibrary(Path work, String version, List<String> artifacts) {
             }
             return command(jars, main);
         } catch (IOException e) {
-            throw new CompareException("the folder " + folder + " cannot be filled: " + e, e);
+            throw new HarnessException("the folder " + folder + " cannot be filled: " + e, e);
         }
     }
 
@@ -63,12 +66,12 @@ record MavenLibrary(Path work, String version, List<String> artifacts) {
                 .formatted(parts[0], parts[1], version);
     }
 
-    private void fetch(Path folder) throws CompareException, InterruptedException {
+    private void fetch(Path folder) throws InterruptedException {
         Path maven =
-                Programs.find("mvn")
-                        .orElseThrow(() -> new CompareException("it takes mvn to get it"));
+                InstalledProgram.search("mvn")
+                        .orElseThrow(() -> new HarnessException("it takes mvn to get it"));
         System.err.println("compare: Maven gets " + artifacts.getFirst() + ", once");
-        Programs.output(
+        Commands.runIn(
                 folder,
                 MAVEN_SECONDS,
                 List.of(maven.toString(), "-B", "-q", COPY, "-DoutputDirectory=lib"));

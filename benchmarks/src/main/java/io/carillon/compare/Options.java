@@ -1,5 +1,6 @@
 package io.carillon.compare;
 
+import io.carillon.testing.HarnessException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,14 +96,14 @@ final class Options {
     final List<ExternalBroker> given = new ArrayList<>();
 
     /** Checks what picocli cannot. Call it once, after parsing. */
-    void validate() throws CompareException {
+    void validate() {
         requireRange("--rounds", rounds(), 1, 99);
         requireRange("--seconds", seconds(), 1, 3_600);
         requireRange("--warmup", warmup(), 0, 3_600);
         requireRange("--steady", steady(), 0, 3_600);
         requireRange("--rest", rest(), 0, 3_600);
         if (!Set.of("mosquitto", "flashmq").containsAll(programs.keySet())) {
-            throw new CompareException(
+            throw new HarnessException(
                     "--program is for mosquitto and flashmq, not " + programs.keySet());
         }
         requireRange("--window", window, 1, 65_535);
@@ -141,10 +142,9 @@ final class Options {
         return brokers == null ? Set.of() : Set.of(brokers.split(","));
     }
 
-    private static void requireRange(String option, int value, int min, int max)
-            throws CompareException {
+    private static void requireRange(String option, int value, int min, int max) {
         if (value < min || value > max) {
-            throw new CompareException(
+            throw new HarnessException(
                     "%s takes a number from %d to %d, not '%d'".formatted(option, min, max, value));
         }
     }

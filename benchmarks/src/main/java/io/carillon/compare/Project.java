@@ -1,5 +1,6 @@
 package io.carillon.compare;
 
+import io.carillon.testing.HarnessException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -9,13 +10,13 @@ public record Project(Path benchmarks) {
     /**
      * The project whose benchmarks are in that folder.
      *
-     * @throws CompareException if it has not been built
+     * @throws HarnessException if it has not been built
      */
-    public static Project of(Path benchmarks) throws CompareException {
+    public static Project of(Path benchmarks) {
         Project project = new Project(benchmarks.toAbsolutePath().normalize());
         for (Path program : new Path[] {project.carillon(), project.generator()}) {
             if (!Files.isExecutable(program)) {
-                throw new CompareException(
+                throw new HarnessException(
                         program + " is not there; build it with: mvn -q -DskipTests package");
             }
         }

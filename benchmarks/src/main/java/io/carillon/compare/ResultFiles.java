@@ -1,6 +1,8 @@
 package io.carillon.compare;
 
 import io.carillon.bench.report.Json;
+import io.carillon.testing.Directories;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,16 +15,16 @@ import java.util.Map;
 record ResultFiles(Path folder) {
 
     /** Empties what the comparison before left there. */
-    static ResultFiles make(Path folder) throws CompareException {
+    static ResultFiles make(Path folder) {
         ResultFiles files = new ResultFiles(folder.toAbsolutePath());
         try {
-            BrokerFolder.clear(files.raw());
-            BrokerFolder.clear(files.configurations());
+            Directories.delete(files.raw());
+            Directories.delete(files.configurations());
             Files.createDirectories(files.raw());
             Files.createDirectories(files.configurations());
             return files;
         } catch (IOException e) {
-            throw new CompareException("results cannot be written to " + folder + ": " + e, e);
+            throw new HarnessException("results cannot be written to " + folder + ": " + e, e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.carillon.compare;
 
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -18,15 +19,15 @@ public record RunReport(Map<?, ?> values) {
     private static final int CHARACTERS_MAX = 1 << 26;
 
     /** Reads a report; JSON is YAML too. */
-    public static RunReport read(Path file) throws CompareException {
+    public static RunReport read(Path file) {
         LoadSettings settings = LoadSettings.builder().setCodePointLimit(CHARACTERS_MAX).build();
         try (InputStream in = Files.newInputStream(file)) {
             if (new Load(settings).loadFromInputStream(in) instanceof Map<?, ?> values) {
                 return new RunReport(values);
             }
-            throw new CompareException(file + " holds no report");
+            throw new HarnessException(file + " holds no report");
         } catch (IOException | YamlEngineException e) {
-            throw new CompareException(file + " cannot be read: " + e.getMessage(), e);
+            throw new HarnessException(file + " cannot be read: " + e.getMessage(), e);
         }
     }
 

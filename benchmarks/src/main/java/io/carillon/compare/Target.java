@@ -1,6 +1,7 @@
 package io.carillon.compare;
 
 import io.carillon.bench.report.CompilerUsage;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
@@ -60,11 +61,11 @@ record Target(
     }
 
     /** Whether it runs on a JVM, which has to warm up. */
-    boolean hasCompiler() throws CompareException {
+    boolean hasCompiler() {
         try {
             return CompilerUsage.cpuMicros(pids()) > 0;
         } catch (IOException e) {
-            throw new CompareException("the broker has ended", e);
+            throw new HarnessException("the broker has ended", e);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.carillon.compare;
 
+import io.carillon.testing.Commands;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -29,7 +31,7 @@ final class TlsFiles {
     private TlsFiles() {}
 
     /** Makes the three files in that folder by the JDK's keytool. */
-    static void make(Path folder) throws CompareException, InterruptedException {
+    static void make(Path folder) throws InterruptedException {
         try {
             Files.createDirectories(folder);
             Files.deleteIfExists(folder.resolve(KEY_STORE));
@@ -39,10 +41,10 @@ final class TlsFiles {
                                     .formatted(ALIAS)
                             + " -dname CN=127.0.0.1 -ext san=ip:127.0.0.1 -storetype PKCS12"
                             + " -keystore %s -storepass %s".formatted(KEY_STORE, PASSWORD);
-            Programs.output(folder, KEYTOOL_SECONDS, words(keytool, words));
+            Commands.runIn(folder, KEYTOOL_SECONDS, words(keytool, words));
             write(folder);
         } catch (IOException | GeneralSecurityException e) {
-            throw new CompareException("the certificate for TLS cannot be made: " + e, e);
+            throw new HarnessException("the certificate for TLS cannot be made: " + e, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.carillon.nodes;
 
-import io.carillon.compare.CompareException;
+import io.carillon.testing.Commands;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,33 +10,33 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Measures the heap and the disk space of a node's process. */
-final class Footprint {
+public final class Footprint {
     private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
 
     private Footprint() {}
 
     /** True if this Java has the tool for it. */
-    static boolean canReportHeap() {
+    public static boolean canReportHeap() {
         return Files.isExecutable(JCMD);
     }
 
     /** Bytes of all objects of a Java process that live; it collects its garbage for that. */
-    static long heapBytes(long pid) throws CompareException, InterruptedException {
-        String histogram = Shell.run(JCMD.toString(), Long.toString(pid), "GC.class_histogram");
+    public static long heapBytes(long pid) {
+        String histogram = Commands.run(JCMD.toString(), Long.toString(pid), "GC.class_histogram");
         String total = histogram.strip().lines().reduce("", (_, line) -> line);
         String[] words = total.strip().split("\\s+");
         if (words.length == 3 && words[0].equals("Total")) {
             return Long.parseLong(words[2]);
         }
-        throw new CompareException("jcmd tells no total: " + total);
+        throw new HarnessException("jcmd tells no total: " + total);
     }
 
     /** Bytes of all files of a folder. */
-    static long diskBytes(Path folder) throws CompareException {
+    public static long diskBytes(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.mapToLong(Footprint::bytes).sum();
         } catch (IOException | UncheckedIOException e) {
-            throw new CompareException(folder + " cannot be looked at: " + e, e);
+            throw new HarnessException(folder + " cannot be looked at: " + e, e);
         }
     }
 

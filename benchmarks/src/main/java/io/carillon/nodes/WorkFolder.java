@@ -1,6 +1,6 @@
 package io.carillon.nodes;
 
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -20,9 +20,9 @@ public final class WorkFolder implements AutoCloseable {
     /**
      * Takes it.
      *
-     * @throws CompareException if another run has it
+     * @throws HarnessException if another run has it
      */
-    public static WorkFolder lock(Path folder) throws CompareException, IOException {
+    public static WorkFolder lock(Path folder) throws IOException {
         Files.createDirectories(folder);
         FileChannel file =
                 FileChannel.open(
@@ -38,7 +38,7 @@ public final class WorkFolder implements AutoCloseable {
             // Another run of this process has it.
         }
         file.close();
-        throw new CompareException(
+        throw new HarnessException(
                 "another run works in " + folder + "; --work gives this one another folder");
     }
 

@@ -1,10 +1,10 @@
 package io.carillon.sinkbench;
 
-import io.carillon.compare.CompareException;
-import io.carillon.compare.Programs;
 import io.carillon.compare.Project;
-import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
+import io.carillon.testing.Commands;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.cluster.ClusterNode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ final class SinkRun implements AutoCloseable {
     private long published;
 
     SinkRun(Project project, int count, int messages, String... target)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         this.project = project;
         this.messages = messages / PUBLISHERS * PUBLISHERS;
         this.nodes =
@@ -53,11 +53,11 @@ final class SinkRun implements AutoCloseable {
         return Rate.of((int) (messages - (passed() - before)), pids(), this::awaitPassed);
     }
 
-    private void publish() throws CompareException, InterruptedException {
+    private void publish() throws InterruptedException {
         String words =
                 "pairs --pairs %d --payload 64 --qos 1 --window 1000 --count %d --address %s"
                         .formatted(PUBLISHERS, messages / PUBLISHERS, nodes.addresses());
-        Programs.output(
+        Commands.runIn(
                 project.work(),
                 SECONDS_MAX,
                 Stream.concat(
@@ -67,11 +67,11 @@ final class SinkRun implements AutoCloseable {
         published += messages;
     }
 
-    private void awaitPassed() throws CompareException, InterruptedException {
+    private void awaitPassed() throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
         while (passed() < published) {
             if (System.nanoTime() - end > 0) {
-                throw new CompareException(
+                throw new HarnessException(
                         "the sink does not pass all on; see the logs in " + project.work());
             }
             TimeUnit.MILLISECONDS.sleep(100);
@@ -79,13 +79,13 @@ final class SinkRun implements AutoCloseable {
     }
 
     private double passed() {
-        return nodes.all().stream()
-                .mapToDouble(node -> node.metric("carillon_sink_passed_total"))
+        return nodes.nodes().stream()
+                .mapToDouble(node -> node.metricOrZero("carillon_sink_passed_total"))
                 .sum();
     }
 
-    private void ctl(String command) throws CompareException, InterruptedException {
-        Programs.output(
+    private void ctl(String command) throws InterruptedException {
+        Commands.runIn(
                 project.work(),
                 SECONDS_MAX,
                 List.of(
@@ -94,11 +94,11 @@ final class SinkRun implements AutoCloseable {
                         command,
                         "bench",
                         "-a",
-                        nodes.all().getFirst().admin()));
+                        nodes.node(0).adminAddress()));
     }
 
     private List<Long> pids() {
-        return nodes.all().stream().map(Node::pid).toList();
+        return nodes.nodes().stream().map(ClusterNode::pid).toList();
     }
 
     @Override

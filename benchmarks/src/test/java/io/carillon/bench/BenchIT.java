@@ -3,6 +3,7 @@ package io.carillon.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.BrokerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class BenchIT {
     @TempDir Path folder;
 
-    private static BenchBroker broker;
+    private static BrokerProcess broker;
 
     @BeforeAll
     static void startBroker(@TempDir Path data) throws IOException {
-        broker = BenchBroker.start(data, List.of());
+        broker = BrokerProcess.startForLoad(data, List.of());
     }
 
     @AfterAll
@@ -59,7 +60,7 @@ final class BenchIT {
     void runsWithoutFault(String command, String key, long count) throws IOException {
         Path json = folder.resolve("report.json");
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
-        words.addAll(List.of("--address", broker.address("tcp"), "--json", json.toString()));
+        words.addAll(List.of("--address", broker.hostAndPort("tcp"), "--json", json.toString()));
         words.addAll(List.of("--picture", folder.resolve("report.svg").toString()));
         words.addAll(List.of("--broker-pid", Long.toString(broker.pid())));
 

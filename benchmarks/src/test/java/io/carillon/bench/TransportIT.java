@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.BrokerProcess;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.ByteArrayOutputStream;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class TransportIT {
     @TempDir static Path folder;
 
-    private static BenchBroker broker;
+    private static BrokerProcess broker;
 
     @BeforeAll
     static void startBroker() throws Exception {
@@ -48,7 +49,7 @@ final class TransportIT {
         for (String listener : List.of("mqtts", "ws", "wss", "mutual")) {
             settings.add("listeners." + listener + ".bind=127.0.0.1:0");
         }
-        broker = BenchBroker.start(folder.resolve("data"), settings);
+        broker = BrokerProcess.startForLoad(folder.resolve("data"), settings);
     }
 
     @AfterAll
@@ -126,7 +127,7 @@ final class TransportIT {
                         default -> word;
                     });
         }
-        words.addAll(List.of("--address", broker.address(listener)));
+        words.addAll(List.of("--address", broker.hostAndPort(listener)));
         return words;
     }
 

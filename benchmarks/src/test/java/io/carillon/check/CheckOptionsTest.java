@@ -9,7 +9,7 @@ import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.cli.CommandLines;
 import io.carillon.check.fleet.FleetSize;
 import io.carillon.check.nemesis.FaultKind;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CheckOptionsTest {
     private static final String PROGRAM = "src/main/dist/bin/carillon-check";
 
-    private static CheckOptions parse(String... words) throws CompareException {
+    private static CheckOptions parse(String... words) {
         CheckOptions options = new CheckOptions(Path.of("/p/benchmarks/target/carillon-bench"));
         CommandLines.create(options).parseArgs(words);
         options.validate();
@@ -27,7 +27,7 @@ class CheckOptionsTest {
     }
 
     @Test
-    void hasTheReleasedDefaults() throws CompareException {
+    void hasTheReleasedDefaults() {
         CheckOptions options = parse();
         assertEquals(3, options.nodes);
         assertEquals(60, options.seconds);
@@ -39,7 +39,7 @@ class CheckOptionsTest {
     }
 
     @Test
-    void theFleetScalesFromItsDefaults() throws CompareException {
+    void theFleetScalesFromItsDefaults() {
         assertEquals(new FleetSize(20_000, 5_000, 200_000, 100), parse().fleet);
         assertEquals(
                 new FleetSize(100, 25, 1_000, 7), parse("--fleet=100", "--fleet-rate=7").fleet);
@@ -47,13 +47,13 @@ class CheckOptionsTest {
     }
 
     @Test
-    void otherBrokersGetAFleetOnlyOnRequest() throws CompareException {
+    void otherBrokersGetAFleetOnlyOnRequest() {
         assertEquals(FleetSize.NONE, parse("--brokers=127.0.0.1:1").fleet);
         assertEquals(8, parse("--brokers=127.0.0.1:1", "--fleet=8").fleet.devices());
     }
 
     @Test
-    void stabilityIsExpectedOnlyOfAClusterThatToleratesAFailedNode() throws CompareException {
+    void stabilityIsExpectedOnlyOfAClusterThatToleratesAFailedNode() {
         assertTrue(parse().expectsStability());
         for (String option : List.of("--nodes=2", "--set=cluster.replicas=2", "--busy-machine")) {
             assertFalse(parse(option).expectsStability(), option);
@@ -61,12 +61,12 @@ class CheckOptionsTest {
     }
 
     @Test
-    void keepsEachSettingWhole() throws CompareException {
+    void keepsEachSettingWhole() {
         assertEquals(List.of("a=1,2", "b=@c"), parse("--set", "a=1,2", "--set", "b=@c").settings);
     }
 
     @Test
-    void aFaultNeedsWhatItBreaks() throws CompareException {
+    void aFaultNeedsWhatItBreaks() {
         assertEquals(
                 List.of(FaultKind.LOSS, FaultKind.POWER, FaultKind.CLOCK_AHEAD),
                 parse("--faults", "loss,power,clock-ahead", "--network", "--disks", "--clocks")
@@ -110,22 +110,22 @@ class CheckOptionsTest {
     }
 
     @Test
-    void brokersThatRunAreNotDisturbed() throws CompareException {
+    void brokersThatRunAreNotDisturbed() {
         assertEquals(List.of(), parse("--brokers", "127.0.0.1:1").faults);
         assertThrows(
-                CompareException.class,
+                HarnessException.class,
                 () -> parse("--brokers", "127.0.0.1:1", "--faults", "kill"));
     }
 
     @Test
-    void anotherProgramCanReportItsFaults() throws CompareException {
+    void anotherProgramCanReportItsFaults() {
         assertEquals("f", parse("--brokers", "127.0.0.1:1", "--faults-from", "f").faultsFrom);
         refused("takes --brokers", "--faults-from", "f");
         refused("takes --brokers", "--brokers", "a:1", "--command", "b", "--faults-from", "f");
     }
 
     @Test
-    void aBrokerThatACommandStartsIsDisturbedAsOneNode() throws CompareException {
+    void aBrokerThatACommandStartsIsDisturbedAsOneNode() {
         CheckOptions options =
                 parse("--brokers", "127.0.0.1:1", "--command", "b -c f", "--faults", "all");
         assertEquals("b -c f", options.command);
@@ -134,7 +134,7 @@ class CheckOptionsTest {
     }
 
     @Test
-    void anotherProgramIsForUpgradesThatAreAskedFor() throws CompareException {
+    void anotherProgramIsForUpgradesThatAreAskedFor() {
         CheckOptions options = parse("--upgrade-to", PROGRAM);
         assertEquals(List.of(FaultKind.UPGRADE), options.faults);
         assertEquals(Path.of(PROGRAM), options.otherProgram);
@@ -147,15 +147,15 @@ class CheckOptionsTest {
     }
 
     private static void refused(String why, String... words) {
-        CompareException e = assertThrows(CompareException.class, () -> parse(words));
+        HarnessException e = assertThrows(HarnessException.class, () -> parse(words));
         assertTrue(String.valueOf(e.getMessage()).contains(why), e.getMessage());
     }
 
     @Test
     void aCommandStartsOneBroker() {
-        assertThrows(CompareException.class, () -> parse("--command", "b"));
+        assertThrows(HarnessException.class, () -> parse("--command", "b"));
         assertThrows(
-                CompareException.class,
+                HarnessException.class,
                 () -> parse("--command", "b", "--brokers", "127.0.0.1:1,127.0.0.1:2"));
     }
 }

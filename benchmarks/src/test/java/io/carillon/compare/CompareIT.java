@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.InstalledProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +21,7 @@ final class CompareIT {
 
     @Test
     void measuresAndLeavesItsResults() throws IOException, InterruptedException {
-        boolean mosquitto = Programs.find("mosquitto").isPresent();
+        boolean mosquitto = InstalledProgram.search("mosquitto").isPresent();
         File output = folder.resolve("output.txt").toFile();
         Process compare =
                 new ProcessBuilder(
@@ -64,7 +66,7 @@ final class CompareIT {
     private RunReport readReport(String name) {
         try {
             return RunReport.read(folder.resolve("results/raw").resolve(name));
-        } catch (CompareException e) {
+        } catch (HarnessException e) {
             throw new AssertionError(e);
         }
     }

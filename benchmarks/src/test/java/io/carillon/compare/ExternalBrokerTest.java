@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.HarnessException;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,14 +13,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ExternalBrokerTest {
 
     @Test
-    void hasAProcess() throws CompareException {
+    void hasAProcess() {
         assertEquals(
                 new ExternalBroker("emq-5.8", "127.0.0.1", 1883, OptionalLong.of(4711)),
                 ExternalBroker.parse("emq-5.8=127.0.0.1:1883:4711"));
     }
 
     @Test
-    void mayHaveNoneAndAnAddressWithColons() throws CompareException {
+    void mayHaveNoneAndAnAddressWithColons() {
         assertEquals(
                 new ExternalBroker("other", "[::1]", 1884, OptionalLong.empty()),
                 ExternalBroker.parse("other=[::1]:1884"));
@@ -39,7 +40,7 @@ final class ExternalBrokerTest {
                 "emq=::1:1883",
             })
     void saysHowToWriteIt(String text) {
-        CompareException e = assertThrows(CompareException.class, () -> ExternalBroker.parse(text));
+        HarnessException e = assertThrows(HarnessException.class, () -> ExternalBroker.parse(text));
 
         assertTrue(e.getMessage().contains("NAME=HOST:PORT:PID"), e.getMessage());
         assertTrue(e.getMessage().contains("'" + text + "'"), e.getMessage());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.bench.report.Latency;
 import io.carillon.bench.report.Report;
 import io.carillon.bench.report.Sample;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class GeneratorTest {
     @TempDir Path folder;
 
     @Test
-    void isToldWhereAndHowLong() throws CompareException {
+    void isToldWhereAndHowLong() {
         Target target = Target.of(new ExternalBroker("x", "h", 1, OptionalLong.of(7)));
 
         assertEquals(
@@ -34,7 +35,7 @@ final class GeneratorTest {
     }
 
     @Test
-    void goesToTheTlsListenerForTls() throws CompareException {
+    void goesToTheTlsListenerForTls() {
         Target target = new Target("x", "h", 1, OptionalInt.of(2), OptionalLong.empty());
         LoadCase tls = LOAD.overTls("t", "t", Section.TLS);
 
@@ -44,23 +45,23 @@ final class GeneratorTest {
         assertTrue(command.contains("--address h:2"), command);
         Target plain = Target.of(new ExternalBroker("x", "h", 1, OptionalLong.empty()));
         assertThrows(
-                CompareException.class, () -> generator("bench").command(tls, plain, Path.of("j")));
+                HarnessException.class, () -> generator("bench").command(tls, plain, Path.of("j")));
     }
 
     @Test
     void saysWhyThereIsNoReport() {
         Target target = Target.of(new ExternalBroker("x", "h", 1, OptionalLong.empty()));
 
-        CompareException e =
+        HarnessException e =
                 assertThrows(
-                        CompareException.class,
+                        HarnessException.class,
                         () -> generator("no-such").run(LOAD, target, folder.resolve("j")));
 
         assertTrue(e.getMessage().startsWith("the load generator cannot be run"), e.getMessage());
     }
 
     @Test
-    void itsReportIsReadByKeys() throws IOException, CompareException {
+    void itsReportIsReadByKeys() throws IOException {
         Path file = folder.resolve("report.json");
         Report report =
                 new Report()
@@ -87,7 +88,7 @@ final class GeneratorTest {
     void aFileThatIsNoReportIsNamed() throws IOException {
         Path file = Files.writeString(folder.resolve("report.json"), "{ \"delivered");
 
-        CompareException e = assertThrows(CompareException.class, () -> RunReport.read(file));
+        HarnessException e = assertThrows(HarnessException.class, () -> RunReport.read(file));
 
         assertTrue(e.getMessage().contains("report.json"), e.getMessage());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.bench.cli.CommandFacts;
 import io.carillon.bench.cli.CommandLines;
+import io.carillon.testing.HarnessException;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class OptionsTest {
 
     @Test
-    void theQuickOneIsShorterAndWhatIsSaidGoesBeforeIt() throws CompareException {
+    void theQuickOneIsShorterAndWhatIsSaidGoesBeforeIt() {
         Options full = parse();
         Options quick = parse("--seconds", "7", "--quick", "a=h:1", "b=h:2:3");
 
@@ -27,7 +28,7 @@ final class OptionsTest {
     }
 
     @Test
-    void selectsLoadsByNameAndByGroup() throws CompareException {
+    void selectsLoadsByNameAndByGroup() {
         List<String> names =
                 LoadCases.of(parse("--scenarios", "single-q1,latency")).stream()
                         .map(LoadCase::name)
@@ -37,7 +38,7 @@ final class OptionsTest {
     }
 
     @Test
-    void everyLoadHasANameOfItsOwn() throws CompareException {
+    void everyLoadHasANameOfItsOwn() {
         List<LoadCase> loads = LoadCases.of(parse());
 
         assertEquals(loads.size(), Set.copyOf(loads.stream().map(LoadCase::name).toList()).size());
@@ -50,7 +51,7 @@ final class OptionsTest {
         "--window 65536, '--window takes a number from 1 to 65535, not ''65536'''",
     })
     void saysWhatIsWrong(String line, String message) {
-        CompareException e = assertThrows(CompareException.class, () -> parse(line.split(" ")));
+        HarnessException e = assertThrows(HarnessException.class, () -> parse(line.split(" ")));
 
         assertEquals(message, e.getMessage());
     }
@@ -71,21 +72,21 @@ final class OptionsTest {
     }
 
     @Test
-    void theLastOfARepeatedOptionCounts() throws CompareException {
+    void theLastOfARepeatedOptionCounts() {
         assertEquals(
                 Set.of("idle"), parse("--scenarios", "tls", "--scenarios", "idle").scenarios());
     }
 
     @Test
     void namesTheLoadsWhenOneIsUnknown() {
-        CompareException e =
+        HarnessException e =
                 assertThrows(
-                        CompareException.class, () -> LoadCases.of(parse("--scenarios", "pears")));
+                        HarnessException.class, () -> LoadCases.of(parse("--scenarios", "pears")));
 
         assertTrue(e.getMessage().contains("'pears'; there are transient,"), e.getMessage());
     }
 
-    private static Options parse(String... words) throws CompareException {
+    private static Options parse(String... words) {
         Options options = new Options();
         CommandLines.create(options).parseArgs(words);
         options.validate();

@@ -51,7 +51,7 @@ final class AdminClientsIT {
 
     AdminClientsIT(Broker broker) {
         this.broker = broker;
-        this.admin = broker.node().admin();
+        this.admin = AdminCalls.of(broker.node());
     }
 
     @Test

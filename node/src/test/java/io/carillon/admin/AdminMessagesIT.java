@@ -51,7 +51,7 @@ final class AdminMessagesIT {
 
     AdminMessagesIT(Broker broker) {
         this.broker = broker;
-        this.admin = broker.node().admin();
+        this.admin = AdminCalls.of(broker.node());
     }
 
     @Test

@@ -16,9 +16,9 @@ import io.carillon.e2e.client.Transport;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.ConnectRefused;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.RawClient;
 import io.carillon.testing.WithOwnNodes;
-import io.carillon.testing.cluster.Loopback;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -149,7 +149,7 @@ final class CarillonBridgeIT {
     /** Two brokers that send each other all of a topic: a message goes round once, at most. */
     @Test
     void aCircleOfBridgesIsNoLoop() throws Exception {
-        int port = Loopback.freePort();
+        int port = FreePorts.next();
         try (BrokerProcess one =
                         start(
                                 "one",
@@ -229,7 +229,7 @@ final class CarillonBridgeIT {
      */
     @Test
     void whatIsRetainedDoesNotComeBackAfterARestart() throws Exception {
-        int port = Loopback.freePort();
+        int port = FreePorts.next();
         String address = "listeners.tcp.bind=127.0.0.1:" + port;
         BrokerProcess far = start("far", address);
         BrokerProcess near =

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.carillon.e2e.client.Endpoint;
 import io.carillon.e2e.client.Transport;
 import io.carillon.testing.Commands;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.InstalledProgram;
-import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -33,7 +33,7 @@ public final class Mosquitto implements AutoCloseable {
 
     /** Starts one that lets everybody in, or does what these lines of its configuration say. */
     public static Mosquitto start(Path folder, String... settings) throws IOException {
-        return start(folder, Loopback.freePort(), settings);
+        return start(folder, FreePorts.next(), settings);
     }
 
     /** The same at a port that is known before. */

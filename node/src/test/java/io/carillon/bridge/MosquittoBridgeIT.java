@@ -18,8 +18,8 @@ import io.carillon.node.Broker;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Commands;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.WithOwnNodes;
-import io.carillon.testing.cluster.Loopback;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -231,7 +231,7 @@ final class MosquittoBridgeIT {
         Commands.run("mosquitto_passwd", "-b", users.toString(), "plant-7", "secret");
         Files.writeString(folder.resolve("headquarters-password"), "secret\n");
         Files.move(folder.resolve("ca.pem"), folder.resolve("headquarters-ca.pem"));
-        int port = Loopback.freePort();
+        int port = FreePorts.next();
         try (Mosquitto remote =
                 mosquitto(
                         "listener " + port + " 127.0.0.1",

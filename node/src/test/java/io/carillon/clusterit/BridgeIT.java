@@ -6,9 +6,9 @@ import io.carillon.bridge.Mosquitto;
 import io.carillon.e2e.client.ClientOptions;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.ClusterNode;
-import io.carillon.testing.cluster.Loopback;
 import io.carillon.testing.cluster.RunningCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("programs")
 @WithOwnNodes
 final class BridgeIT {
-    private static final int PORT = Loopback.freePort();
+    private static final int PORT = FreePorts.next();
 
     @RegisterExtension
     static final RunningCluster THREE =

@@ -36,7 +36,7 @@ final class DiagnosisAcrossNodesIT {
 
     @BeforeEach
     void ask() {
-        calls = THREE.node(1).admin();
+        calls = AdminCalls.of(THREE.node(1));
     }
 
     @AfterEach

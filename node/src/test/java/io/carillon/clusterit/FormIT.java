@@ -17,7 +17,6 @@ import io.carillon.testing.cluster.WithClusters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,10 +32,7 @@ final class FormIT {
     @Test
     void nodesComeInAnyOrder() {
         try (Cluster cluster =
-                new Cluster(
-                        folder.resolve("any-order"),
-                        Stream.generate(Loopback::host).limit(3).toList(),
-                        List.of())) {
+                new Cluster(folder.resolve("any-order"), Loopback.hosts(3), List.of())) {
             ClusterNode first = cluster.node(2);
             first.launch();
             first.awaitUnready();

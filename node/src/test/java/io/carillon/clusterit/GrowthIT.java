@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.HarnessException;
 import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
@@ -11,7 +12,6 @@ import io.carillon.testing.cluster.Host;
 import io.carillon.testing.cluster.Loopback;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ final class GrowthIT {
 
     @Test
     void oneBecomesThreeAndFiveAndOneAgain() throws Exception {
-        List<Host> hosts = Stream.generate(Loopback::host).limit(3).toList();
+        List<Host> hosts = Loopback.hosts(3);
         LeftBehind left = new LeftBehind(clients);
         try (Cluster cluster = new Cluster(folder.resolve("grown"), hosts, List.of());
                 ClusterNode alone =
@@ -90,8 +90,8 @@ final class GrowthIT {
     }
 
     private static void refuses(ClusterNode node, String reason) {
-        AssertionError refused =
-                assertThrows(AssertionError.class, () -> node.command("--make-standalone"));
+        HarnessException refused =
+                assertThrows(HarnessException.class, () -> node.command("--make-standalone"));
         assertTrue(refused.getMessage().contains(reason), refused.getMessage());
     }
 }

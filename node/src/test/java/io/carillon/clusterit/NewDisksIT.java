@@ -87,7 +87,7 @@ final class NewDisksIT {
     }
 
     private static void leadAll(ClusterNode node) {
-        try (AdminCalls calls = node.admin()) {
+        try (AdminCalls calls = AdminCalls.of(node)) {
             for (int shard = 0; shard < SHARDS; shard++) {
                 MoveLeaderRequest request =
                         MoveLeaderRequest.newBuilder().setShard(shard).setNode(node.name()).build();

@@ -65,7 +65,7 @@ final class OperateIT {
 
     @BeforeEach
     void open() {
-        calls = THREE.node(0).admin();
+        calls = AdminCalls.of(THREE.node(0));
     }
 
     /** Under traffic nothing is lost by it, and who was there is told to go elsewhere. */

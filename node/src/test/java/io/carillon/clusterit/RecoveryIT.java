@@ -13,6 +13,7 @@ import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.Message;
 import io.carillon.e2e.client.TestClient;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.HarnessException;
 import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -52,10 +52,7 @@ final class RecoveryIT {
     @Test
     void oneGoesOnAloneAndIsJoinedByNewOnes() throws IOException {
         try (Cluster cluster =
-                new Cluster(
-                        folder.resolve("recovered"),
-                        Stream.generate(Loopback::host).limit(3).toList(),
-                        List.of())) {
+                new Cluster(folder.resolve("recovered"), Loopback.hosts(3), List.of())) {
             try {
                 cluster.start();
                 TestClient publisher = clients.connect(cluster.node(0));
@@ -77,15 +74,15 @@ final class RecoveryIT {
         gone.forEach(ClusterNode::terminate);
         gone.forEach(ClusterNode::loseDisk);
 
-        AssertionError runs =
+        HarnessException runs =
                 assertThrows(
-                        AssertionError.class,
+                        HarnessException.class,
                         () -> last.command("--recover-alone", "node-1,node-2", "--yes"));
         assertTrue(runs.getMessage().contains("nothing was recovered"), runs.getMessage());
         last.process().kill9();
-        AssertionError dry =
+        HarnessException dry =
                 assertThrows(
-                        AssertionError.class,
+                        HarnessException.class,
                         () -> last.command("--recover-alone", "node-1,node-2"));
         assertTrue(dry.getMessage().contains("NOTHING HAS BEEN CHANGED"), dry.getMessage());
         String done = last.command("--recover-alone", "node-1,node-2", "--yes");
@@ -106,7 +103,7 @@ final class RecoveryIT {
     private void restore(Cluster cluster) throws IOException {
         ClusterNode first = cluster.awaitCalm().node(0);
         Path backup = folder.resolve("backup");
-        try (AdminCalls calls = first.admin()) {
+        try (AdminCalls calls = AdminCalls.of(first)) {
             // A replica is held before it is filled, and only one with a state can go on.
             awaitReplicas(calls);
             List<BackupProgress> progress = new ArrayList<>();
@@ -125,9 +122,9 @@ final class RecoveryIT {
         first.launch();
         assertEquals(1, first.process().awaitExit());
         first.awaitOutput("is a backup, and the other nodes have gone on since");
-        AssertionError few =
+        HarnessException few =
                 assertThrows(
-                        AssertionError.class,
+                        HarnessException.class,
                         () -> first.command("--recover-alone", "node-2", "--yes"));
         assertTrue(few.getMessage().contains("has a majority of its copies"), few.getMessage());
         String done = first.command("--recover-alone", "node-2,node-3", "--yes");

@@ -13,7 +13,6 @@ import io.carillon.testing.cluster.ClusterNode;
 import io.carillon.testing.cluster.Loopback;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -38,10 +37,7 @@ final class ScaleIT {
     @Test
     void threeBecomeFiveAndThreeAgain() throws Exception {
         try (Cluster cluster =
-                new Cluster(
-                        folder.resolve("scaled"),
-                        Stream.generate(Loopback::host).limit(3).toList(),
-                        List.of())) {
+                new Cluster(folder.resolve("scaled"), Loopback.hosts(3), List.of())) {
             try {
                 cluster.start();
                 Traffic traffic =

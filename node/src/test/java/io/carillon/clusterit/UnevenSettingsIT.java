@@ -15,7 +15,6 @@ import io.carillon.testing.cluster.Loopback;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,11 +39,7 @@ final class UnevenSettingsIT {
                         "mqtt.maxPacketSize=32MiB",
                         "cluster.replicas=3",
                         "mqtt.publishTimeout=" + WAIT_SECONDS + "s");
-        try (Cluster cluster =
-                        new Cluster(
-                                folder.resolve("uneven"),
-                                Stream.generate(Loopback::host).limit(2).toList(),
-                                common);
+        try (Cluster cluster = new Cluster(folder.resolve("uneven"), Loopback.hosts(2), common);
                 ClusterNode odd = cluster.stranger("node-3", Loopback.host(), 3, own)) {
             try {
                 cluster.start();

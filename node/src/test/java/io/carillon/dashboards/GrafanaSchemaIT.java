@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.testing.Commands;
+import io.carillon.testing.HarnessException;
 import io.carillon.testing.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ final class GrafanaSchemaIT {
                         .replace("\"lineWidth\"", "\"lineWeight\"");
         Path file = Files.writeString(folder.resolve("wrong.json"), wrong);
 
-        String said = assertThrows(AssertionError.class, () -> check(List.of(file))).toString();
+        String said = assertThrows(HarnessException.class, () -> check(List.of(file))).toString();
 
         for (String mistake : List.of("graphToolTip", "areas", "lineWeight")) {
             assertTrue(said.contains(mistake), said);

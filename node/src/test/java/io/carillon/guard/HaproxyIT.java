@@ -12,9 +12,9 @@ import com.hivemq.client.mqtt.mqtt5.Mqtt5ClientBuilder;
 import io.carillon.api.v1.Connection;
 import io.carillon.api.v1.GetClientRequest;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.InstalledProgram;
 import io.carillon.testing.WithOwnNodes;
-import io.carillon.testing.cluster.Loopback;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
@@ -60,9 +60,9 @@ final class HaproxyIT {
         Files.writeString(
                 folder.resolve("server.pem"),
                 server.getCertificatePathPEM() + server.getPrivateKeyPEM());
-        int one = Loopback.freePort();
-        int two = Loopback.freePort();
-        int tls = Loopback.freePort();
+        int one = FreePorts.next();
+        int two = FreePorts.next();
+        int tls = FreePorts.next();
         try (GuardedNode node =
                 new GuardedNode(
                         folder.resolve("data"),

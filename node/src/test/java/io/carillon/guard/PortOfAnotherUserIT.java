@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
 import io.carillon.testing.Carillonctl;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.InstalledProgram;
 import io.carillon.testing.WithOwnNodes;
-import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -30,7 +30,7 @@ final class PortOfAnotherUserIT {
         try (GuardedNode node = new GuardedNode(folder.resolve("data"))) {
             Carillonctl ctl = node.carillonctl();
             ctl.expect("ready", "node", "list");
-            int port = Loopback.freePort();
+            int port = FreePorts.next();
             Process other = passOn(port, ctl.address());
             try {
                 await().atMost(30, SECONDS).until(() -> accepts(port));

@@ -20,8 +20,8 @@ import io.carillon.api.access.TokenFile;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.WithOwnNodes;
-import io.carillon.testing.cluster.Loopback;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -90,7 +90,7 @@ final class ReloadIT {
         webhook = HttpServer.create(new InetSocketAddress(HOST, 0), 0, "/", ReloadIT::echoVerdict);
         webhook.start();
         silentBroker = new ServerSocket(0, 1, InetAddress.ofLiteral(HOST));
-        peerAddress = new InetSocketAddress(HOST, Loopback.freePort());
+        peerAddress = new InetSocketAddress(HOST, FreePorts.next());
         // A signal that the parent ignores, as under nohup, would stay ignored.
         broker =
                 BrokerProcess.launch(
@@ -132,7 +132,7 @@ final class ReloadIT {
                 auth.http.cache=off
                 """
                         .formatted(
-                                Loopback.freePort(),
+                                FreePorts.next(),
                                 peerAddress.getPort(),
                                 silentBroker.getLocalPort(),
                                 webhook.getAddress().getPort());

@@ -249,7 +249,7 @@ final class SmallContainersIT {
             publisher.publish("fill", new byte[8 * KIB], 4_000);
         }
         ClusterNode node = cluster.node(2);
-        try (AdminCalls calls = cluster.node(0).admin()) {
+        try (AdminCalls calls = AdminCalls.of(cluster.node(0))) {
             calls.maintenance()
                     .backup(BackupRequest.newBuilder().setFolder("one").build())
                     .forEachRemaining(_ -> {});

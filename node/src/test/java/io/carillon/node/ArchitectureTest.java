@@ -12,7 +12,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -20,7 +19,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** The shape of the code: who may know whom, who may touch a vendor's library, and who is pure. */
-@AnalyzeClasses(packages = "io.carillon", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.carillon", importOptions = ProductClasses.class)
 final class ArchitectureTest {
 
     /** Each layer knows those under it only; what must call upwards goes through a port below. */

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * Classes, packages and constants can be renamed: nothing that is stored, sent or told hangs on
  * what they are called. What has a name outside says it in text of its own.
  */
-@AnalyzeClasses(packages = "io.carillon", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.carillon", importOptions = ProductClasses.class)
 final class NamesTest {
     /** Made of protobuf files, whose names are those that are sent. */
     private static final DescribedPredicate<JavaClass> GENERATED =

@@ -5,17 +5,16 @@ import io.carillon.config.EffectiveConfig;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.node.Broker;
+import io.carillon.testing.Directories;
 import io.carillon.testing.RawConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -77,10 +76,6 @@ final class Node implements BeforeAllCallback, AfterEachCallback, AfterAllCallba
     @Override
     public void afterAll(ExtensionContext context) throws Exception {
         broker.close();
-        try (Stream<Path> files = Files.walk(data)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        Directories.delete(data);
     }
 }

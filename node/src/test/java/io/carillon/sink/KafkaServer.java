@@ -15,7 +15,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.carillon.e2e.broker.Link;
 import io.carillon.e2e.broker.Pki;
-import io.carillon.testing.cluster.Loopback;
+import io.carillon.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -77,8 +77,8 @@ final class KafkaServer implements AutoCloseable {
             broker.session.timeout.ms=2000
             """;
 
-    private final int directPort = Loopback.freePort();
-    private final int securePort = Loopback.freePort();
+    private final int directPort = FreePorts.next();
+    private final int securePort = FreePorts.next();
     private final Link link;
     private final Path authority;
     private final ECKey signingKey;
@@ -93,7 +93,7 @@ final class KafkaServer implements AutoCloseable {
                 "file:"
                         + Files.writeString(
                                 folder.resolve("keys.json"), new JWKSet(signingKey).toString());
-        int linkedPort = Loopback.freePort();
+        int linkedPort = FreePorts.next();
         link = SinkNode.linkTo(linkedPort);
         Pki pki = new Pki(folder, List.of("127.0.0.1"));
         authority = pki.authorityFile();
@@ -105,7 +105,7 @@ final class KafkaServer implements AutoCloseable {
         Files.writeString(
                 folder.resolve("kafka.properties"),
                 SETTINGS.formatted(
-                                Loopback.freePort(),
+                                FreePorts.next(),
                                 directPort,
                                 linkedPort,
                                 link.endpoint().port(),

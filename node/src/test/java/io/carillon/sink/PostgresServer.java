@@ -4,8 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.e2e.broker.Pki;
+import io.carillon.testing.FreePorts;
 import io.carillon.testing.InstalledProgram;
-import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import org.postgresql.util.PSQLException;
 final class PostgresServer implements AutoCloseable {
     static final String PASSWORD = "pass 'word'";
 
-    private final int port = Loopback.freePort();
+    private final int port = FreePorts.next();
     private final Path folder;
     private final Path authority;
     private final Server server;

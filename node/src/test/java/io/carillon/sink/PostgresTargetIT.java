@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.api.WriteTimedOut;
-import io.carillon.testing.cluster.Loopback;
+import io.carillon.testing.FreePorts;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -145,7 +145,7 @@ final class PostgresTargetIT {
 
     @Test
     void sinksThatShareAPooledConnectionKeepToTheirTables() throws Exception {
-        int port = Loopback.freePort();
+        int port = FreePorts.next();
         String url = "postgres.url=" + PostgresServer.url(port) + "?prepareThreshold=1";
         postgres.sql("CREATE TABLE north (v int); CREATE TABLE south (v int)");
         try (var _ = postgres.bouncer(port);

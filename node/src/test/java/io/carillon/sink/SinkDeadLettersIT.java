@@ -124,7 +124,7 @@ final class SinkDeadLettersIT {
                                 "postgres.columns=number=${payload}")
                         .map("sinks.s."::concat)
                         .toList();
-        cluster = new Cluster(folder, Stream.generate(Loopback::host).limit(3).toList(), settings);
+        cluster = new Cluster(folder, Loopback.hosts(3), settings);
         cluster.start().awaitReady();
         awaitDrained();
     }
@@ -248,7 +248,7 @@ final class SinkDeadLettersIT {
 
     /** Repeats a call that fails because leaders are changing. */
     private <T> T eventually(Function<SinkServiceBlockingStub, T> call) {
-        try (AdminCalls admin = cluster.nodes().getFirst().admin()) {
+        try (AdminCalls admin = AdminCalls.of(cluster.nodes().getFirst())) {
             return await().atMost(Server.PATIENCE)
                     .ignoreException(StatusRuntimeException.class)
                     .until(() -> call.apply(admin.sinks()), Objects::nonNull);

@@ -130,9 +130,7 @@ final class SinkFaultsIT {
                     .forEach(settings::add);
         }
         return new Cluster(
-                        Files.createDirectory(folder.resolve("nodes")),
-                        Stream.generate(Loopback::host).limit(3).toList(),
-                        settings)
+                        Files.createDirectory(folder.resolve("nodes")), Loopback.hosts(3), settings)
                 .start()
                 .awaitReady();
     }
@@ -168,7 +166,7 @@ final class SinkFaultsIT {
     }
 
     private static List<Sink> sinks(Cluster cluster) {
-        try (AdminCalls admin = cluster.nodes().getFirst().admin()) {
+        try (AdminCalls admin = AdminCalls.of(cluster.nodes().getFirst())) {
             return admin.sinks().listSinks(ListSinksRequest.getDefaultInstance()).getSinksList();
         }
     }

@@ -17,6 +17,7 @@ import io.carillon.api.v1.SinkServiceGrpc;
 import io.carillon.api.v1.SinkServiceGrpc.SinkServiceBlockingStub;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.carillon.api.v1.UserServiceGrpc.UserServiceBlockingStub;
+import io.carillon.testing.cluster.ClusterNode;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
@@ -54,6 +55,11 @@ public final class AdminCalls implements AutoCloseable {
                         .usePlaintext()
                         .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                         .build();
+    }
+
+    /** Calls to a node that is ready. */
+    public static AdminCalls of(ClusterNode node) {
+        return new AdminCalls(node.address("admin"), node.dataDir());
     }
 
     private static String token(Path dataDir) {

@@ -1,12 +1,11 @@
 package io.carillon.upgrade;
 
 import io.carillon.testing.BrokerProcess;
+import io.carillon.testing.Directories;
 import io.carillon.testing.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /**
  * Makes the archives of a release: COMMIT, with the release's distribution in the property {@code
@@ -52,10 +51,6 @@ final class ArchiveMaker {
     }
 
     private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        Directories.delete(folder);
     }
 }

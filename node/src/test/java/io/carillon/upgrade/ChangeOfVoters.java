@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The store of a node that was killed while its shards got other voters: it had recovered them
@@ -36,10 +35,7 @@ final class ChangeOfVoters {
     /** Has a cluster of three get there, and packs what the last node has stored. */
     static void make(Release release, Path folder) throws IOException {
         try (Cluster cluster =
-                new Cluster(
-                        folder,
-                        Stream.generate(Loopback::host).limit(3).toList(),
-                        List.of(RATE, Cluster.DEFAULT_SHARDS))) {
+                new Cluster(folder, Loopback.hosts(3), List.of(RATE, Cluster.DEFAULT_SHARDS))) {
             try {
                 cluster.start();
                 fill(cluster.node(0));

@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * One node, or three that are a cluster, on data that they or an earlier release have stored, with
@@ -55,7 +54,7 @@ final class Nodes implements AutoCloseable {
         if (archive.parts().stream().anyMatch(SinkBacklogs.class::isInstance)) {
             settings.addAll(SinkBacklogs.settings(sinkTarget));
         }
-        List<Host> hosts = Stream.generate(Loopback::host).limit(archive.nodes()).toList();
+        List<Host> hosts = Loopback.hosts(archive.nodes());
         this.cluster = new Cluster(folder, hosts, settings);
     }
 
@@ -165,7 +164,7 @@ final class Nodes implements AutoCloseable {
      * leader now, as they are spread over the nodes: then it is asked again.
      */
     <T> T ask(Function<AdminCalls, T> question) {
-        AdminCalls admin = admins.computeIfAbsent(next(), ClusterNode::admin);
+        AdminCalls admin = admins.computeIfAbsent(next(), AdminCalls::of);
         return await("an answer, while shards get leaders")
                 .pollDelay(Duration.ZERO)
                 .atMost(RawConnection.DEADLINE)

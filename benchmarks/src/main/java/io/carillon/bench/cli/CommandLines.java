@@ -1,6 +1,8 @@
 package io.carillon.bench.cli;
 
+import io.carillon.testing.HarnessException;
 import java.io.PrintWriter;
+import java.util.concurrent.CancellationException;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -49,13 +51,13 @@ public final class CommandLines {
         return CommandLine.ExitCode.USAGE;
     }
 
-    /** A checked exception has a message for the user; an unchecked one is a bug. */
+    /** Any other unchecked exception than these two is a bug. */
     private static int reportFailure(Exception error, CommandLine line, ParseResult parsed) {
         CommandSpec program = line.getCommandSpec().root();
-        if (error instanceof RuntimeException) {
-            error.printStackTrace(line.getErr());
-        } else if (error instanceof InterruptedException) {
+        if (error instanceof InterruptedException || error instanceof CancellationException) {
             line.getErr().println(program.name() + ": ended early; nothing is left behind");
+        } else if (error instanceof RuntimeException && !(error instanceof HarnessException)) {
+            error.printStackTrace(line.getErr());
         } else {
             line.getErr().println(program.name() + ": " + error.getMessage());
         }

@@ -1,6 +1,5 @@
 package io.carillon.check.campaign;
 
-import io.carillon.compare.CompareException;
 import java.util.function.LongSupplier;
 
 /** Runs one round after another until the time is up. One thread. */
@@ -12,7 +11,7 @@ final class Campaign {
 
     /** Receives the figures after each round. */
     interface Results {
-        void write(Figures figures) throws CompareException;
+        void write(Figures figures);
     }
 
     /**
@@ -32,10 +31,9 @@ final class Campaign {
      *
      * @param before figures that are there already
      * @param first the number of the first round
-     * @throws CompareException if results can't be written: the rest would be lost
+     * @throws HarnessException if results can't be written: the rest would be lost
      */
-    Figures run(Figures before, int first, long forNanos)
-            throws CompareException, InterruptedException {
+    Figures run(Figures before, int first, long forNanos) throws InterruptedException {
         long began = nanos.getAsLong();
         Figures figures = before;
         for (int number = first; nanos.getAsLong() - began < forNanos; number++) {

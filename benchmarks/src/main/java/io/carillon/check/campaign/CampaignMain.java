@@ -2,8 +2,8 @@ package io.carillon.check.campaign;
 
 import io.carillon.bench.report.Machine;
 import io.carillon.check.nemesis.FaultKind.Requirement;
-import io.carillon.compare.CompareException;
-import io.carillon.nodes.ClockTrial;
+import io.carillon.testing.ClockTrial;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,16 +115,16 @@ public final class CampaignMain implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CompareException, InterruptedException {
+    public Integer call() throws InterruptedException {
         if (table != null) {
             if (hours > 0 || !add.isEmpty() || !results.isEmpty()) {
-                throw new CompareException("--table goes without --hours, --add and --results");
+                throw new HarnessException("--table goes without --hours, --add and --results");
             }
             System.out.print(SideBySide.of(table));
             return KEPT;
         }
         if (!results.endsWith(PAGE)) {
-            throw new CompareException("--results takes the name of a page that ends with " + PAGE);
+            throw new HarnessException("--results takes the name of a page that ends with " + PAGE);
         }
         work = work.toAbsolutePath().normalize();
         Figures figures = Figures.NONE;
@@ -143,7 +143,7 @@ public final class CampaignMain implements Callable<Integer> {
         return figures.undecided() > 0 ? NOT_DECIDED : KEPT;
     }
 
-    private Figures runRounds(Figures before) throws CompareException, InterruptedException {
+    private Figures runRounds(Figures before) throws InterruptedException {
         Set<Requirement> enabled =
                 plain ? EnumSet.of(Requirement.NOTHING) : availableOnThisMachine();
         List<String> flags =
@@ -167,7 +167,7 @@ public final class CampaignMain implements Callable<Integer> {
         Set<Requirement> available = Requirement.ofMachine();
         try {
             ClockTrial.run(work.resolve("clock-trial"));
-        } catch (CompareException e) {
+        } catch (HarnessException e) {
             System.err.println("carillon-check: no clock will be wrong, as " + e.getMessage());
             available.remove(Requirement.CLOCKS);
         }
@@ -187,14 +187,14 @@ public final class CampaignMain implements Callable<Integer> {
                 machine.processor());
     }
 
-    private void write(Figures figures) throws CompareException {
+    private void write(Figures figures) {
         String json = results.substring(0, results.length() - PAGE.length()) + ".json";
         try {
             Files.createDirectories(work);
             Files.writeString(Path.of(results), Page.of(figures));
             Files.writeString(Path.of(json), FiguresFile.json(figures));
         } catch (IOException e) {
-            throw new CompareException(results + " cannot be written: " + e, e);
+            throw new HarnessException(results + " cannot be written: " + e, e);
         }
     }
 }

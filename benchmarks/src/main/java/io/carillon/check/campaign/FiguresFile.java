@@ -4,7 +4,6 @@ import io.carillon.bench.report.Json;
 import io.carillon.check.campaign.Figures.Faults;
 import io.carillon.check.campaign.Figures.Finding;
 import io.carillon.check.campaign.Figures.Promise;
-import io.carillon.compare.CompareException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,9 +64,9 @@ final class FiguresFile {
     /**
      * What was written before.
      *
-     * @throws CompareException if the file holds something else
+     * @throws HarnessException if the file holds something else
      */
-    static Figures read(Path file) throws CompareException {
+    static Figures read(Path file) {
         JsonObject tree = JsonObject.read(file);
         Map<String, Faults> faults = new LinkedHashMap<>();
         for (Map.Entry<String, JsonObject> each : tree.objectsByKey("faults").entrySet()) {
@@ -94,12 +93,12 @@ final class FiguresFile {
                 findings);
     }
 
-    private static Promise promise(JsonObject tree) throws CompareException {
+    private static Promise promise(JsonObject tree) {
         return new Promise(
                 tree.number("checked"), tree.number("violations"), tree.number("rounds"));
     }
 
-    private static Finding finding(JsonObject tree) throws CompareException {
+    private static Finding finding(JsonObject tree) {
         return new Finding(
                 tree.text("round"),
                 tree.bool("decided"),

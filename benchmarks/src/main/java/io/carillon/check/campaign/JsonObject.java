@@ -1,7 +1,7 @@
 package io.carillon.check.campaign;
 
-import io.carillon.compare.CompareException;
 import io.carillon.compare.RunReport;
+import io.carillon.testing.HarnessException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,27 +19,27 @@ record JsonObject(String file, Map<?, ?> values) {
     /**
      * The document in a file.
      *
-     * @throws CompareException if it cannot be read, or is no object
+     * @throws HarnessException if it cannot be read, or is no object
      */
-    static JsonObject read(Path file) throws CompareException {
+    static JsonObject read(Path file) {
         return new JsonObject(file.toString(), RunReport.read(file).values());
     }
 
-    long number(String key) throws CompareException {
+    long number(String key) {
         if (values.get(key) instanceof Number number) {
             return Math.round(number.doubleValue());
         }
         throw invalid(key, "a number");
     }
 
-    boolean bool(String key) throws CompareException {
+    boolean bool(String key) {
         if (values.get(key) instanceof Boolean truth) {
             return truth;
         }
         throw invalid(key, "true or false");
     }
 
-    String text(String key) throws CompareException {
+    String text(String key) {
         if (values.get(key) instanceof String text) {
             return text;
         }
@@ -51,39 +51,38 @@ record JsonObject(String file, Map<?, ?> values) {
         return values.get(key) != null;
     }
 
-    List<String> texts(String key) throws CompareException {
+    List<String> texts(String key) {
         return list(key).stream().map(String::valueOf).toList();
     }
 
-    List<Long> numbers(String key) throws CompareException {
+    List<Long> numbers(String key) {
         return list(key).stream()
                 .filter(Number.class::isInstance)
                 .map(each -> Math.round(((Number) each).doubleValue()))
                 .toList();
     }
 
-    JsonObject object(String key) throws CompareException {
+    JsonObject object(String key) {
         if (values.get(key) instanceof Map<?, ?> map) {
             return new JsonObject(file, map);
         }
         throw invalid(key, "an object");
     }
 
-    List<JsonObject> objects(String key) throws CompareException {
+    List<JsonObject> objects(String key) {
         return list(key).stream().map(this::object).toList();
     }
 
     /** The parts of an object that has as many as there happen to be. */
-    Map<String, JsonObject> objectsByKey(String key) throws CompareException {
+    Map<String, JsonObject> objectsByKey(String key) {
         return byKey(key, this::object);
     }
 
-    Map<String, Long> numbersByKey(String key) throws CompareException {
+    Map<String, Long> numbersByKey(String key) {
         return byKey(key, value -> value instanceof Number number ? number.longValue() : 0L);
     }
 
-    private <V> Map<String, V> byKey(String key, Function<@Nullable Object, V> value)
-            throws CompareException {
+    private <V> Map<String, V> byKey(String key, Function<@Nullable Object, V> value) {
         if (values.get(key) instanceof Map<?, ?> map) {
             Map<String, V> parts = new LinkedHashMap<>();
             map.forEach((name, part) -> parts.put(String.valueOf(name), value.apply(part)));
@@ -92,7 +91,7 @@ record JsonObject(String file, Map<?, ?> values) {
         throw invalid(key, "an object");
     }
 
-    private List<?> list(String key) throws CompareException {
+    private List<?> list(String key) {
         if (values.get(key) instanceof List<?> list) {
             return list;
         }
@@ -103,7 +102,7 @@ record JsonObject(String file, Map<?, ?> values) {
         return new JsonObject(file, value instanceof Map<?, ?> map ? map : Map.of());
     }
 
-    private CompareException invalid(String key, String what) {
-        return new CompareException("%s: %s is not %s".formatted(file, key, what));
+    private HarnessException invalid(String key, String what) {
+        return new HarnessException("%s: %s is not %s".formatted(file, key, what));
     }
 }

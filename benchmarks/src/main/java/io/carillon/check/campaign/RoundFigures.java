@@ -3,7 +3,6 @@ package io.carillon.check.campaign;
 import io.carillon.check.campaign.Figures.Faults;
 import io.carillon.check.campaign.Figures.Finding;
 import io.carillon.check.campaign.Figures.Promise;
-import io.carillon.compare.CompareException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +18,7 @@ final class RoundFigures {
      * @param verdict as the checker wrote it
      */
     static Figures decided(
-            Round round, long wallMillis, JsonObject verdict, String again, String folder)
-            throws CompareException {
+            Round round, long wallMillis, JsonObject verdict, String again, String folder) {
         Map<String, Promise> promises = new TreeMap<>();
         List<String> broken = new ArrayList<>();
         for (JsonObject each : verdict.objects("promises")) {
@@ -45,12 +43,12 @@ final class RoundFigures {
                         : List.of(new Finding(round.toString(), true, broken, again, folder)));
     }
 
-    private static String first(JsonObject promise) throws CompareException {
+    private static String first(JsonObject promise) {
         List<JsonObject> first = promise.objects("first");
         return first.isEmpty() ? "" : first.getFirst().text("what");
     }
 
-    private static Map<String, Faults> faults(JsonObject verdict) throws CompareException {
+    private static Map<String, Faults> faults(JsonObject verdict) {
         Map<String, Faults> faults = new TreeMap<>();
         for (JsonObject fault : verdict.objects("faults")) {
             List<Long> millis = List.of(fault.number("millis"));

@@ -1,6 +1,6 @@
 package io.carillon.check.campaign;
 
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ final class RoundProcess implements Runner {
                 String why = "ended with %d: %s".formatted(exit, lastOutput(folder));
                 figures = RoundFigures.undecided(round, millis, why, again, folder.toString());
             }
-        } catch (CompareException | IOException e) {
+        } catch (HarnessException | IOException e) {
             long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
             String why = String.valueOf(e.getMessage());
             figures = RoundFigures.undecided(round, millis, why, again, folder.toString());

@@ -1,7 +1,7 @@
 package io.carillon.check.campaign;
 
-import io.carillon.compare.CompareException;
 import io.carillon.compare.MarkdownTable;
+import io.carillon.testing.HarnessException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,14 +26,14 @@ final class SideBySide {
      * Reads what {@code --table} names: by commas, {@code NAME=FILE} with a verdict of the broker
      * of that name.
      *
-     * @throws CompareException if a file holds no verdict
+     * @throws HarnessException if a file holds no verdict
      */
-    static String of(String files) throws CompareException {
+    static String of(String files) {
         SideBySide table = new SideBySide();
         for (String each : files.split(",")) {
             int equals = each.indexOf('=');
             if (equals < 1) {
-                throw new CompareException("--table takes NAME=FILE, not '" + each + "'");
+                throw new HarnessException("--table takes NAME=FILE, not '" + each + "'");
             }
             JsonObject verdict = JsonObject.read(Path.of(each.substring(equals + 1)));
             String faults = String.join(", ", verdict.object("settings").texts("faults"));
@@ -49,7 +49,7 @@ final class SideBySide {
         return text.toString();
     }
 
-    private static String table(Map<String, JsonObject> brokers) throws CompareException {
+    private static String table(Map<String, JsonObject> brokers) {
         List<String> head = new ArrayList<>(List.of("Broken of checked"));
         head.addAll(brokers.keySet());
         MarkdownTable table = new MarkdownTable(1, head.toArray(String[]::new));
@@ -84,7 +84,7 @@ final class SideBySide {
         };
     }
 
-    private static String cell(JsonObject verdict, String promise) throws CompareException {
+    private static String cell(JsonObject verdict, String promise) {
         for (JsonObject each : verdict.objects("promises")) {
             if (each.text("promise").equals(promise)) {
                 long checked = each.number("checked");

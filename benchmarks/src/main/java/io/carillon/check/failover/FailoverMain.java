@@ -2,11 +2,12 @@ package io.carillon.check.failover;
 
 import io.carillon.check.fleet.FleetOptions;
 import io.carillon.check.fleet.FleetSize;
-import io.carillon.compare.CompareException;
-import io.carillon.nodes.Leftovers;
 import io.carillon.nodes.Nodes;
 import io.carillon.nodes.Nodes.NodeSpec;
 import io.carillon.nodes.WorkFolder;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.cluster.Leftovers;
+import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,14 +74,14 @@ public final class FailoverMain implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws CompareException, IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         List<Step> steps = new ArrayList<>();
         for (String label : stepList.split(",", -1)) {
             steps.add(Step.parse(label));
         }
         FleetSize size = fleet.resolve(DEFAULT_FLEET);
         if (size.connected() < NODES || seconds < 1) {
-            throw new CompareException(
+            throw new HarnessException(
                     "--failover needs --fleet-connected 3 or more and --seconds 1 or more");
         }
         FleetOptions.requireOpenFiles(size);
@@ -88,7 +89,7 @@ public final class FailoverMain implements Callable<Integer> {
         NodeSpec spec = new NodeSpec(program, directory.resolve("nodes"), false, false, settings);
         try (WorkFolder _ = WorkFolder.lock(directory)) {
             Leftovers.clear();
-            try (Nodes nodes = Nodes.withDefaultLimits(spec, Nodes.loopback(NODES));
+            try (Nodes nodes = Nodes.withDefaultLimits(spec, Loopback.hosts(NODES));
                     FailoverRun run = new FailoverRun(nodes, size, seconds, settleSeconds)) {
                 System.out.println("starting " + nodes + " at " + nodes.addresses());
                 nodes.start();

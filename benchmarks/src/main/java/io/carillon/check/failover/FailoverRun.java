@@ -10,9 +10,9 @@ import io.carillon.check.nemesis.Fault;
 import io.carillon.check.nemesis.FaultInjector;
 import io.carillon.check.nemesis.FaultTarget;
 import io.carillon.check.nemesis.NodesTarget;
-import io.carillon.compare.CompareException;
-import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.cluster.ClusterNode;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -26,7 +26,7 @@ final class FailoverRun implements AutoCloseable {
     private static final int POLL_MILLIS = 1_000;
 
     private interface Action {
-        void run() throws CompareException, InterruptedException;
+        void run() throws InterruptedException;
     }
 
     private final Nodes nodes;
@@ -43,10 +43,10 @@ final class FailoverRun implements AutoCloseable {
 
     FailoverRun(Nodes nodes, FleetSize size, int seconds, int settleSeconds) {
         this.nodes = nodes;
-        this.victim = nodes.all().size() - 1;
+        this.victim = nodes.size() - 1;
         this.seconds = seconds;
         this.settleSeconds = settleSeconds;
-        Brokers brokers = new Brokers(nodes.all().stream().map(Node::mqtt).toList());
+        Brokers brokers = new Brokers(nodes.nodes().stream().map(ClusterNode::mqtt).toList());
         this.context = new LoadContext("failover", brokers, event -> observer.accept(event), 0);
         this.target = new NodesTarget(nodes, null, List.of(), brokers, null);
         this.injector = new FaultInjector(target);
@@ -54,21 +54,21 @@ final class FailoverRun implements AutoCloseable {
     }
 
     /** Returns true if all steps stayed within their limits. */
-    boolean run(List<Step> steps) throws CompareException, InterruptedException {
+    boolean run(List<Step> steps) throws InterruptedException {
         fleet.prepare();
         fleet.startTraffic();
         try (LeaderMonitor _ = new LeaderMonitor(nodes, context)) {
             for (Step step : steps) {
                 run(step);
             }
-        } catch (CompareException e) {
+        } catch (HarnessException e) {
             log("FAILED: " + e.getMessage());
             return false;
         }
         return passed;
     }
 
-    private void run(Step step) throws CompareException, InterruptedException {
+    private void run(Step step) throws InterruptedException {
         if (step != Step.KILL_ALL) {
             fleet.rebalance();
             awaitShareOfLeaders();
@@ -88,14 +88,14 @@ final class FailoverRun implements AutoCloseable {
         }
     }
 
-    private void restart() throws CompareException, InterruptedException {
+    private void restart() throws InterruptedException {
         target.launch(victim);
         target.awaitReady(victim);
         log("the node is ready");
         awaitShareOfLeaders();
     }
 
-    private void slowDown() throws CompareException, InterruptedException {
+    private void slowDown() throws InterruptedException {
         injector.throttle(
                 victim, TimeUnit.SECONDS.toMillis((long) StepLimits.SLOW.graceSeconds() + seconds));
         // Waits at full speed would dilute the percentile.
@@ -103,15 +103,14 @@ final class FailoverRun implements AutoCloseable {
         target.awaitReady(victim);
     }
 
-    private void killAll() throws CompareException, InterruptedException {
+    private void killAll() throws InterruptedException {
         injector.inflict(new Fault.Kill(IntStream.rangeClosed(0, victim).boxed().toList(), 0));
         log("all nodes are ready");
     }
 
     /** The failure of a node that leads no shard would prove little. */
     private void awaitShareOfLeaders() throws InterruptedException {
-        int share =
-                (int) nodes.all().getFirst().metric("carillon_shards_held") / nodes.all().size();
+        int share = (int) nodes.node(0).metricOrZero("carillon_shards_held") / nodes.size();
         long deadline = context.nanos() + TimeUnit.SECONDS.toNanos(settleSeconds);
         while (shardsLed() < share) {
             if (context.nanos() > deadline) {
@@ -123,7 +122,7 @@ final class FailoverRun implements AutoCloseable {
     }
 
     private int shardsLed() {
-        return (int) nodes.all().get(victim).metric("carillon_shards_led");
+        return (int) nodes.node(victim).metricOrZero("carillon_shards_led");
     }
 
     private void observeBetweenSteps(Event event) {
@@ -146,7 +145,7 @@ final class FailoverRun implements AutoCloseable {
     }
 
     private void measure(String name, StepLimits limits, Action action)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         awaitQuiet(name);
         log("%s begins; node-%d leads %d shards".formatted(name, victim + 1, shardsLed()));
         long began = context.nanos();

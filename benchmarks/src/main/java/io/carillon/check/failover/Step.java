@@ -1,6 +1,6 @@
 package io.carillon.check.failover;
 
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -17,13 +17,13 @@ enum Step {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    static Step parse(String label) throws CompareException {
+    static Step parse(String label) {
         for (Step step : values()) {
             if (step.label().equals(label)) {
                 return step;
             }
         }
-        throw new CompareException(
+        throw new HarnessException(
                 "unknown step '%s'; --steps takes %s"
                         .formatted(
                                 label,

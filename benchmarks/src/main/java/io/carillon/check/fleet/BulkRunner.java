@@ -1,7 +1,7 @@
 package io.carillon.check.fleet;
 
 import io.carillon.check.load.LoadContext;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +32,7 @@ final class BulkRunner {
             String what,
             List<? extends FleetClient> clients,
             Function<FleetClient, CompletableFuture<Void>> action)
-            throws CompareException, InterruptedException {
+            throws InterruptedException {
         Iterator<? extends FleetClient> remaining = clients.iterator();
         AtomicInteger done = new AtomicInteger();
         Runnable next =
@@ -53,8 +53,7 @@ final class BulkRunner {
     }
 
     /** Waits until {@code progress}, which is read on the event loop, reaches {@code total}. */
-    void await(String what, int total, Supplier<Integer> progress)
-            throws CompareException, InterruptedException {
+    void await(String what, int total, Supplier<Integer> progress) throws InterruptedException {
         long began = context.nanos();
         long advanced = began;
         long logged = began;
@@ -75,7 +74,7 @@ final class BulkRunner {
             if (done > before) {
                 advanced = now;
             } else if (now - advanced > TimeUnit.SECONDS.toNanos(STALL_SECONDS)) {
-                throw new CompareException(
+                throw new HarnessException(
                         state
                                 + ", and no progress for "
                                 + STALL_SECONDS

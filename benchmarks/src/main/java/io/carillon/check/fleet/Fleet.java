@@ -2,7 +2,6 @@ package io.carillon.check.fleet;
 
 import io.carillon.check.history.Event;
 import io.carillon.check.load.LoadContext;
-import io.carillon.compare.CompareException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +60,7 @@ public final class Fleet {
     }
 
     /** Creates the sessions, and delivers the initial reports and one broadcast. */
-    public void prepare() throws CompareException, InterruptedException {
+    public void prepare() throws InterruptedException {
         every(
                 TIMEOUT_CHECK_MILLIS,
                 () -> {
@@ -130,7 +129,7 @@ public final class Fleet {
     }
 
     /** Spreads the connections evenly again, after a fault has moved some. */
-    public void rebalance() throws CompareException, InterruptedException {
+    public void rebalance() throws InterruptedException {
         bulk.forEach(
                 "clients moved back",
                 context.onLoop(() -> online.stream().filter(client -> !client.isAtHome()).toList()),
@@ -190,7 +189,7 @@ public final class Fleet {
     }
 
     /** Removes all sessions and retained messages of the fleet from the brokers. */
-    public void delete() throws CompareException, InterruptedException {
+    public void delete() throws InterruptedException {
         bulk.forEach("backends deleted", backends, FleetClient::delete);
         bulk.forEach("devices deleted", devices, FleetClient::delete);
     }

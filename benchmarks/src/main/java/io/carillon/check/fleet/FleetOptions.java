@@ -1,7 +1,7 @@
 package io.carillon.check.fleet;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.lang.management.ManagementFactory;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ public final class FleetOptions {
     }
 
     /** Fills in missing options from {@code defaults}, in proportion to the number of devices. */
-    public FleetSize resolve(FleetSize defaults) throws CompareException {
+    public FleetSize resolve(FleetSize defaults) {
         int total = devices == null ? defaults.devices() : devices;
         if (total == 0) {
             return FleetSize.NONE;
@@ -58,23 +58,23 @@ public final class FleetOptions {
                         messages == null ? scaled.applyAsInt(defaults.messages()) : messages,
                         rate == null ? scaled.applyAsInt(defaults.rate()) : rate);
         if (total < 0 || size.messages() < 0 || size.rate() < 1) {
-            throw new CompareException(
+            throw new HarnessException(
                     "--fleet and --fleet-messages must be 0 or more, --fleet-rate 1 or more");
         }
         if (size.connected() < 1 || size.connected() > total) {
-            throw new CompareException("--fleet-connected must be between 1 and " + total);
+            throw new HarnessException("--fleet-connected must be between 1 and " + total);
         }
         return size;
     }
 
     /** Fails if this process cannot open a socket for each connected device. */
-    public static void requireOpenFiles(FleetSize size) throws CompareException {
+    public static void requireOpenFiles(FleetSize size) {
         long needed = (long) size.connected() + SPARE_FILES;
         if (size.devices() > 0
                 && ManagementFactory.getOperatingSystemMXBean()
                         instanceof UnixOperatingSystemMXBean os
                 && os.getMaxFileDescriptorCount() < needed) {
-            throw new CompareException(
+            throw new HarnessException(
                     "the fleet needs %d open files, but the limit is %d;"
                                     .formatted(needed, os.getMaxFileDescriptorCount())
                             + " raise ulimit -n or lower --fleet-connected");

@@ -1,8 +1,8 @@
 package io.carillon.check.leaders;
 
 import io.carillon.check.load.LoadContext;
-import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
+import io.carillon.testing.cluster.ClusterNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,16 +35,16 @@ public final class LeaderMonitor implements AutoCloseable {
     }
 
     private void sampleAll(Executor executor) {
-        List<Node> all = nodes.all();
+        List<ClusterNode> all = nodes.nodes();
         for (int i = 0; i < all.size(); i++) {
             int number = i;
-            if (all.get(number).isRunning() && inFlight.add(number)) {
+            if (all.get(number).isAlive() && inFlight.add(number)) {
                 executor.execute(() -> sample(number, all.get(number)));
             }
         }
     }
 
-    private void sample(int number, Node node) {
+    private void sample(int number, ClusterNode node) {
         try {
             Map<String, Double> series = node.series("carillon_shard");
             changes.sample(context.nanos(), number, series);

@@ -1,7 +1,7 @@
 package io.carillon.check.nemesis;
 
 import io.carillon.check.history.Event;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashSet;
@@ -36,9 +36,9 @@ public final class ExternalFaults {
     /**
      * Goes on until there are no more lines.
      *
-     * @throws CompareException if a line says nothing that is known
+     * @throws HarnessException if a line says nothing that is known
      */
-    public void follow(BufferedReader lines) throws CompareException, IOException {
+    public void follow(BufferedReader lines) throws IOException {
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             Matcher begin = BEGIN.matcher(line);
             Matcher end = END.matcher(line);
@@ -51,7 +51,7 @@ public final class ExternalFaults {
                 history.accept(
                         new Event.FaultEnded(nanos.getAsLong(), Integer.parseInt(end.group(1))));
             } else {
-                throw new CompareException(
+                throw new HarnessException(
                         "a line of --faults-from is 'begin NUMBER KIND WHAT' with a new number, or"
                                 + " 'end NUMBER' with one that has begun, not '"
                                 + line

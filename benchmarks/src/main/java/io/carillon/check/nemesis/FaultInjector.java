@@ -1,7 +1,6 @@
 package io.carillon.check.nemesis;
 
 import io.carillon.check.nemesis.Fault.Link;
-import io.carillon.compare.CompareException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +35,9 @@ public final class FaultInjector {
     /**
      * Returns when it is over.
      *
-     * @throws CompareException if a node does not come back, or it can't be inflicted
+     * @throws HarnessException if a node does not come back, or it can't be inflicted
      */
-    public void inflict(Fault fault) throws CompareException, InterruptedException {
+    public void inflict(Fault fault) throws InterruptedException {
         switch (fault) {
             case Fault.Kill(List<Integer> nodes, long millis) -> {
                 for (int node : nodes) {
@@ -150,7 +149,7 @@ public final class FaultInjector {
     }
 
     /** Runs a node at a tenth of its speed for that time. */
-    public void throttle(int node, long millis) throws CompareException, InterruptedException {
+    public void throttle(int node, long millis) throws InterruptedException {
         for (long spent = 0; spent < millis; spent += STOPPED_MILLIS + RUNNING_MILLIS) {
             // Sending a signal takes milliseconds, which must not add to either phase.
             long stopped = System.nanoTime();
@@ -167,23 +166,22 @@ public final class FaultInjector {
     }
 
     /** Until it has noticed, it says that it is ready, as it was before. */
-    private void resume(int node) throws CompareException, InterruptedException {
+    private void resume(int node) throws InterruptedException {
         target.resume(node);
         sleep(NOTICES_MILLIS);
     }
 
-    private synchronized void cut(List<Link> links) throws CompareException, InterruptedException {
+    private synchronized void cut(List<Link> links) throws InterruptedException {
         lossy.addAll(links);
         target.cut(List.copyOf(lossy));
     }
 
-    private synchronized void heal(List<Link> links) throws CompareException, InterruptedException {
+    private synchronized void heal(List<Link> links) throws InterruptedException {
         links.forEach(lossy::remove);
         target.cut(List.copyOf(lossy));
     }
 
-    private void badDisk(int node, DiskFault problem, long millis)
-            throws CompareException, InterruptedException {
+    private void badDisk(int node, DiskFault problem, long millis) throws InterruptedException {
         switch (problem) {
             case HANGS -> {
                 hang(node, millis);
@@ -207,13 +205,13 @@ public final class FaultInjector {
         }
     }
 
-    private void hang(int node, long millis) throws CompareException, InterruptedException {
+    private void hang(int node, long millis) throws InterruptedException {
         target.hangDisk(node, true);
         sleep(millis);
         target.hangDisk(node, false);
     }
 
-    private void replace(int node, long millis) throws CompareException, InterruptedException {
+    private void replace(int node, long millis) throws InterruptedException {
         sleep(millis);
         target.kill(node);
         target.repairDisk(node);
@@ -224,7 +222,7 @@ public final class FaultInjector {
         TimeUnit.MILLISECONDS.sleep(millis);
     }
 
-    private void start(List<Integer> nodes) throws CompareException, InterruptedException {
+    private void start(List<Integer> nodes) throws InterruptedException {
         for (int node : nodes) {
             target.launch(node);
         }

@@ -1,7 +1,7 @@
 package io.carillon.check.nemesis;
 
 import io.carillon.check.history.Event;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -41,9 +41,9 @@ public final class Nemesis {
     /**
      * Goes on until that time; what has begun is brought to its end, and so are upgrades.
      *
-     * @throws CompareException if a node does not come back
+     * @throws HarnessException if a node does not come back
      */
-    public void runUntil(long untilNanos) throws CompareException, InterruptedException {
+    public void runUntil(long untilNanos) throws InterruptedException {
         while (true) {
             long gapMillis = schedule.gapMillis();
             if (nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(gapMillis) > untilNanos) {
@@ -64,8 +64,7 @@ public final class Nemesis {
     }
 
     /** Returns when all of them are over. */
-    void inflict(List<ScheduledFault> scheduledFaults)
-            throws CompareException, InterruptedException {
+    void inflict(List<ScheduledFault> scheduledFaults) throws InterruptedException {
         // Its end waits for all of them, also if one has failed.
         try (ExecutorService hands = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> all = new ArrayList<>();
@@ -82,15 +81,14 @@ public final class Nemesis {
                 throw e;
             }
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof CompareException why) {
-                throw new CompareException(String.valueOf(why.getMessage()), why);
+            if (e.getCause() instanceof HarnessException why) {
+                throw new HarnessException(String.valueOf(why.getMessage()), why);
             }
             throw new IllegalStateException("a fault could not be inflicted", e.getCause());
         }
     }
 
-    private int inflict(int number, ScheduledFault scheduled)
-            throws CompareException, InterruptedException {
+    private int inflict(int number, ScheduledFault scheduled) throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(scheduled.afterMillis());
         Fault fault = scheduled.fault();
         String kind = scheduled.kind().label();

@@ -2,20 +2,18 @@ package io.carillon.check.nemesis;
 
 import io.carillon.check.load.Brokers;
 import io.carillon.check.nemesis.Fault.Link;
-import io.carillon.compare.CompareException;
-import io.carillon.nodes.Host;
-import io.carillon.nodes.Lan;
-import io.carillon.nodes.Lan.Loss;
-import io.carillon.nodes.Node;
 import io.carillon.nodes.Nodes;
+import io.carillon.testing.HarnessException;
+import io.carillon.testing.cluster.ClusterNode;
+import io.carillon.testing.cluster.Host;
+import io.carillon.testing.cluster.Lan;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies faults to the nodes that this program has started. */
 public final class NodesTarget implements FaultTarget {
-    /** Polling faster would take CPU time from a node that is recovering. */
-    private static final int READY_POLL_MILLIS = 100;
 
     private final Nodes nodes;
     private final @Nullable Lan lan;
@@ -44,53 +42,53 @@ public final class NodesTarget implements FaultTarget {
         this.otherProgram = otherProgram;
     }
 
-    private Node node(int number) {
-        return nodes.all().get(number);
+    private ClusterNode node(int number) {
+        return nodes.node(number);
     }
 
     @Override
-    public void kill(int node) throws CompareException, InterruptedException {
+    public void kill(int node) {
         node(node).kill();
     }
 
     @Override
-    public void pause(int node) throws CompareException, InterruptedException {
-        node(node).pause();
+    public void pause(int node) {
+        node(node).process().pause();
     }
 
     @Override
-    public void resume(int node) throws CompareException, InterruptedException {
-        node(node).resume();
+    public void resume(int node) {
+        node(node).process().resume();
     }
 
     @Override
-    public void terminate(int node) throws CompareException, InterruptedException {
+    public void terminate(int node) {
         node(node).terminate();
     }
 
     @Override
-    public void launch(int node) throws CompareException {
+    public void launch(int node) {
         node(node).launch();
     }
 
     @Override
-    public void awaitReady(int node) throws CompareException, InterruptedException {
-        node(node).awaitReady(READY_POLL_MILLIS);
+    public void awaitReady(int node) {
+        node(node).awaitReady();
     }
 
     @Override
-    public void cut(List<Link> links) throws CompareException, InterruptedException {
+    public void cut(List<Link> links) {
         if (lan == null) {
-            throw new CompareException("these nodes have no network of their own: " + nodes);
+            throw new HarnessException("these nodes have no network of their own: " + nodes);
         }
         lan.dropPackets(
                 links.stream()
-                        .map(link -> new Loss(link.from(), link.to(), link.lostPercent()))
+                        .map(link -> new Lan.Loss(link.from(), link.to(), link.lostPercent()))
                         .toList());
     }
 
     @Override
-    public void hangDisk(int node, boolean hangs) throws CompareException, InterruptedException {
+    public void hangDisk(int node, boolean hangs) {
         if (hangs) {
             node(node).disk().hang();
         } else {
@@ -99,38 +97,38 @@ public final class NodesTarget implements FaultTarget {
     }
 
     @Override
-    public void fillDisk(int node) throws CompareException, InterruptedException {
+    public void fillDisk(int node) {
         node(node).disk().fill();
     }
 
     @Override
-    public void failDisk(int node) throws CompareException {
+    public void failDisk(int node) {
         node(node).disk().fail();
     }
 
     @Override
-    public void repairDisk(int node) throws CompareException, InterruptedException {
+    public void repairDisk(int node) {
         node(node).disk().repair();
     }
 
     @Override
-    public void loseUnsynced(int node) throws CompareException, InterruptedException {
+    public void loseUnsynced(int node) {
         node(node).disk().loseUnsynced();
     }
 
     @Override
-    public void setClock(int node, long aheadMillis) throws CompareException {
-        node(node).clock().set(aheadMillis);
+    public void setClock(int node, long aheadMillis) {
+        node(node).clock().set(Duration.ofMillis(aheadMillis));
     }
 
     @Override
-    public void copyData(int node) throws CompareException, InterruptedException {
-        node(node).copyData();
+    public void copyData(int node) {
+        node(node).copyData(nodes.backupOf(node));
     }
 
     @Override
-    public void restoreData(int node) throws CompareException, InterruptedException {
-        node(node).restoreData();
+    public void restoreData(int node) {
+        node(node).replaceDisk(nodes.backupOf(node));
     }
 
     @Override
@@ -139,16 +137,16 @@ public final class NodesTarget implements FaultTarget {
     }
 
     @Override
-    public void exchangeProgram(int node) throws CompareException {
+    public void exchangeProgram(int node) {
         if (otherProgram == null) {
-            throw new CompareException("there is no other program for " + nodes);
+            throw new HarnessException("there is no other program for " + nodes);
         }
         node(node).exchangeProgram(otherProgram);
     }
 
     @Override
-    public void grow(int count) throws CompareException, InterruptedException {
-        int before = nodes.all().size();
+    public void grow(int count) {
+        int before = nodes.size();
         nodes.grow(spares.subList(0, count - before));
         nodes.start();
         for (int number = before; number < count; number++) {
@@ -157,22 +155,24 @@ public final class NodesTarget implements FaultTarget {
     }
 
     @Override
-    public void join(int node) throws CompareException, InterruptedException {
-        Node added = nodes.add(spares.getFirst());
+    public void join(int node) {
+        ClusterNode added = nodes.add(spares.getFirst(), nodes.size() + 1);
         added.launch();
         added.awaitReady();
         brokers.add(node, added.mqtt());
     }
 
     @Override
-    public void leave(int node) throws CompareException, InterruptedException {
+    public void leave(int node) {
         brokers.remove(node);
-        Node leaving = node(node);
+        ClusterNode leaving = node(node);
         leaving.leave();
         leaving.terminate();
         nodes.remove(leaving);
-        for (Node each : nodes.all()) {
-            each.awaitCounts(nodes.all().size());
+        for (ClusterNode each : nodes.nodes()) {
+            each.await(
+                    "it expected " + nodes.size() + " nodes",
+                    () -> each.metricOrZero("carillon_cluster_nodes_expected") == nodes.size());
         }
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.check.nemesis.FaultKind;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class FiguresTest {
 
     @TempDir Path folder;
 
-    private Figures decided() throws IOException, CompareException {
+    private Figures decided() throws IOException {
         Path file = Files.writeString(folder.resolve("verdict.json"), VERDICT);
         return RoundFigures.decided(ROUND, 150_000, JsonObject.read(file), "again", "there");
     }
@@ -87,7 +87,7 @@ class FiguresTest {
     @Test
     void anotherFileIsRefusedByName() throws IOException {
         Path file = Files.writeString(folder.resolve("other.json"), VERDICT);
-        CompareException e = assertThrows(CompareException.class, () -> FiguresFile.read(file));
+        HarnessException e = assertThrows(HarnessException.class, () -> FiguresFile.read(file));
         assertTrue(String.valueOf(e.getMessage()).contains("other.json"), e::toString);
     }
 

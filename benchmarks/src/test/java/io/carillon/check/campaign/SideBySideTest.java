@@ -3,7 +3,7 @@ package io.carillon.check.campaign;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +56,6 @@ class SideBySideTest {
 
     @Test
     void aFileWithoutANameIsRefused() {
-        assertThrows(CompareException.class, () -> SideBySide.of("verdict.json"));
+        assertThrows(HarnessException.class, () -> SideBySide.of("verdict.json"));
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.check.history.Event;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExternalFaultsTest {
     private final List<Event> history = new ArrayList<>();
 
-    private void follow(String lines) throws CompareException, IOException {
+    private void follow(String lines) throws IOException {
         new ExternalFaults(() -> history.size(), history::add)
                 .follow(new BufferedReader(new StringReader(lines)));
     }
@@ -46,7 +46,7 @@ class ExternalFaultsTest {
                 "begin 1 a b\nbegin 1 a b"
             })
     void whatIsNoFaultIsRefused(String lines) {
-        CompareException refused = assertThrows(CompareException.class, () -> follow(lines));
+        HarnessException refused = assertThrows(HarnessException.class, () -> follow(lines));
 
         assertTrue(String.valueOf(refused.getMessage()).contains("begin NUMBER KIND WHAT"));
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.carillon.check.nemesis.Fault.Link;
-import io.carillon.compare.CompareException;
+import io.carillon.testing.HarnessException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -151,8 +151,8 @@ class NemesisTest {
                                 events.add(event);
                             }
                         });
-        CompareException why =
-                assertThrows(CompareException.class, () -> nemesis.inflict(scheduledFaults));
+        HarnessException why =
+                assertThrows(HarnessException.class, () -> nemesis.inflict(scheduledFaults));
         assertEquals("node 2 does not come back", why.getMessage());
         assertEquals(2, nemesis.faults());
         assertEquals(2, target.count("launch"));
@@ -162,7 +162,7 @@ class NemesisTest {
     private void inflict(Fault fault) {
         try {
             injector.inflict(fault);
-        } catch (CompareException | InterruptedException e) {
+        } catch (HarnessException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
@@ -213,10 +213,10 @@ class NemesisTest {
         }
 
         @Override
-        public void awaitReady(int node) throws CompareException {
+        public void awaitReady(int node) {
             note("ready " + node);
             if (node == fails) {
-                throw new CompareException("node " + node + " does not come back");
+                throw new HarnessException("node " + node + " does not come back");
             }
         }
 

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.core.Hazelcast;
+import io.carillon.testing.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -232,6 +233,6 @@ class ClusterMemberTest {
     }
 
     private static HostPort loopback() {
-        return new HostPort("127.0.0.1", RealNode.freePort());
+        return new HostPort("127.0.0.1", FreePorts.next());
     }
 }

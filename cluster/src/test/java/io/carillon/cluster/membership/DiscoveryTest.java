@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.carillon.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -116,7 +117,7 @@ class DiscoveryTest {
     }
 
     private static HostPort loopback() {
-        return new HostPort("127.0.0.1", RealNode.freePort());
+        return new HostPort("127.0.0.1", FreePorts.next());
     }
 
     /** Answers what is asked of a Kubernetes API about the endpoints of a service. */

@@ -5,11 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.ThreadLoop;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -18,22 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A member on a loopback address with one shared map; writes down what it is told. */
 final class RealNode implements MembersListener, AutoCloseable {
     private static final long WAIT_SECONDS = 40;
-
-    /** Below those that the system gives to connections, and to listeners that ask for any. */
-    private static final int PORT_MIN = 15_000;
-
-    private static final int PORTS = 15_000;
-
-    /** Far from those of the tests that run beside these. */
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger((int) (ProcessHandle.current().pid() * 997 % PORTS));
 
     final ThreadLoop loop;
     final ClusterMember member;
@@ -83,20 +68,6 @@ final class RealNode implements MembersListener, AutoCloseable {
             return start(settings, bounds);
         } catch (JoinFailed e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    /** A port that nobody listens at, or gets by chance before the caller does. */
-    static int freePort() {
-        while (true) {
-            int port = PORT_MIN + NEXT_PORT.getAndIncrement() % PORTS;
-            try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return port;
-            } catch (BindException _) {
-                // It is taken.
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
 import com.hazelcast.instance.impl.Node;
+import io.carillon.testing.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -70,6 +71,6 @@ class StuckMigrationsTest {
     }
 
     private static HostPort loopback() {
-        return new HostPort("127.0.0.1", RealNode.freePort());
+        return new HostPort("127.0.0.1", FreePorts.next());
     }
 }

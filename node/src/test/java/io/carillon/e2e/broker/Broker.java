@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A running broker with a listener for each transport, and one for TLS that demands a certificate:
@@ -34,7 +33,7 @@ public final class Broker implements OneAtATime.Large {
     private final AtomicInteger turn = new AtomicInteger();
 
     private Broker(Path folder, int size) {
-        List<Host> hosts = Stream.generate(Loopback::host).limit(size).toList();
+        List<Host> hosts = Loopback.hosts(size);
         pki = new Pki(folder, hosts.stream().map(Host::address).toList());
         if (size == 1) {
             Path dataDir = folder.resolve("data");

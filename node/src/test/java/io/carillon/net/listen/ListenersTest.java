@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.node.IoTransport;
 import io.carillon.net.listen.channel.ListenException;
-import io.carillon.testing.cluster.Loopback;
+import io.carillon.testing.FreePorts;
 import io.netty.channel.uring.IoUring;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -55,7 +55,7 @@ public final class ListenersTest {
 
     @Test
     void anAddressInUseIsNamedAndNothingStaysOpen() throws Exception {
-        int first = Loopback.freePort();
+        int first = FreePorts.next();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
             ListenException error =

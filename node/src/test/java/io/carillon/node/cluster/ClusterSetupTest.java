@@ -21,7 +21,7 @@ import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.config.ConfigReader;
 import io.carillon.loop.ThreadLoop;
 import io.carillon.node.cluster.messaging.LookupPages;
-import io.carillon.testing.cluster.Loopback;
+import io.carillon.testing.FreePorts;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +136,7 @@ final class ClusterSetupTest {
                 setup(
                                 "cluster.size=1",
                                 "cluster.replicas=1",
-                                "cluster.bind=127.1.2.3:" + Loopback.freePort())
+                                "cluster.bind=127.1.2.3:" + FreePorts.next())
                         .member(7_777);
         ThreadLoop loop = ThreadLoop.start("cluster");
         ClusterMember member = ClusterMember.start(settings, loop, InstantSource.system());

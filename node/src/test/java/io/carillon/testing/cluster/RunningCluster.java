@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -111,12 +109,12 @@ public final class RunningCluster implements BeforeEachCallback, AfterTestExecut
 
     private Site open() {
         try {
-            Lan lan = onLan ? Lan.open() : null;
-            Supplier<Host> hosts = lan == null ? Loopback::host : lan::host;
+            Lan lan = onLan ? Lan.of(size) : null;
+
             return new Site(
                     new Cluster(
                             Files.createTempDirectory("carillon-cluster-"),
-                            Stream.generate(hosts).limit(size).toList(),
+                            lan == null ? Loopback.hosts(size) : lan.hosts(),
                             settings),
                     lan);
         } catch (IOException e) {

@@ -7,7 +7,7 @@ import io.carillon.api.cli.importer.Imported;
 import io.carillon.api.cli.importer.Probe;
 import io.carillon.bridge.Mosquitto;
 import io.carillon.node.Broker;
-import io.carillon.testing.cluster.Loopback;
+import io.carillon.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ final class MosquittoDifferentialTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void neverMoreAccessAndLessOnlyAsReported(long seed) throws Exception {
-        List<Integer> ports = Stream.generate(Loopback::freePort).distinct().limit(2).toList();
+        List<Integer> ports = Stream.generate(FreePorts::next).distinct().limit(2).toList();
         String[] lines = new RandomSetup(seed, source, ports.getLast()).lines();
         Set<Permit> before = new LinkedHashSet<>();
         try (Mosquitto mosquitto = Mosquitto.start(source, ports.getFirst(), lines)) {

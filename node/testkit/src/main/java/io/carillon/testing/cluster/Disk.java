@@ -1,0 +1,163 @@
+package io.carillon.testing.cluster;
+
+import io.carillon.testing.Commands;
+import io.carillon.testing.HarnessException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CancellationException;
+
+/**
+ * A disk for one node that can hang, fail, fill up and lose unsynced writes. It is a file system in
+ * a file on a second such file system, which acts as its device. Needs root and loop devices. One
+ * thread.
+ */
+public final class Disk implements AutoCloseable {
+    static final String OUTER = "device-";
+    static final String INNER = "disk-";
+
+    private static final String IMAGE = "device.img";
+    private static final String OUTER_SIZE = "2200M";
+    private static final String INNER_SIZE = "2G";
+
+    private final Path outerImage;
+    private final Path outer;
+    private final Path innerImage;
+    private final Path inner;
+    private boolean hangs;
+
+    private Disk(Path folder) {
+        outerImage = folder.resolve(IMAGE);
+        // Whose they are is told by the names, should this process be killed.
+        long pid = ProcessHandle.current().pid();
+        outer = folder.resolve(OUTER + pid);
+        innerImage = outer.resolve("disk.img");
+        inner = folder.resolve(INNER + pid);
+    }
+
+    /**
+     * An empty disk.
+     *
+     * @param folder for its files, which take as much room as what is written to the disk
+     * @throws HarnessException if this user or this machine can't have it
+     */
+    public static Disk create(Path folder) {
+        Disk disk = new Disk(folder);
+        try {
+            Files.createDirectories(disk.outer);
+            Files.createDirectories(disk.inner);
+            make(disk.outerImage, OUTER_SIZE);
+            Commands.run("mount", "-o", "loop", disk.outerImage.toString(), disk.outer.toString());
+            make(disk.innerImage, INNER_SIZE);
+            disk.mountInner();
+            return disk;
+        } catch (CancellationException e) {
+            disk.close();
+            throw e;
+        } catch (HarnessException | IOException e) {
+            disk.close();
+            throw new HarnessException(
+                    "disks of their own take root, loop devices and e2fsprogs: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static void make(Path image, String size) {
+        Commands.run("truncate", "-s", size, image.toString());
+        // All inodes now: else the system goes on writing to the disk by itself.
+        Commands.run("mkfs.ext4", "-q", "-F", "-E", "lazy_itable_init=0", image.toString());
+    }
+
+    private void mountInner() {
+        Commands.run("mount", "-o", "loop", innerImage.toString(), inner.toString());
+    }
+
+    /** Where files can be put. */
+    public Path folder() {
+        return inner;
+    }
+
+    /** Writes to the system's memory work from now on, and a sync waits. */
+    public void hang() {
+        hangs = true;
+        Commands.run("fsfreeze", "-f", outer.toString());
+    }
+
+    /** It hangs no more. */
+    public void resume() {
+        if (hangs) {
+            Commands.run("fsfreeze", "-u", outer.toString());
+            hangs = false;
+        }
+    }
+
+    /** Nothing more can be written to it. */
+    public void fill() {
+        try {
+            long bytes = Files.getFileStore(inner).getUsableSpace();
+            Commands.run("fallocate", "-l", Long.toString(bytes), fillerFile().toString());
+        } catch (IOException e) {
+            throw new HarnessException(inner + " cannot be filled: " + e, e);
+        }
+    }
+
+    private Path fillerFile() {
+        return inner.resolve("ballast");
+    }
+
+    /** Every write and every sync fails from now on. */
+    public void fail() {
+        FileSystemShutdown.of(outer);
+    }
+
+    /** What was not synced is lost, as if the power had failed. The node has ended before. */
+    public void loseUnsynced() {
+        FileSystemShutdown.of(inner);
+        remount();
+    }
+
+    /** It is well again, with what it had. The node has ended before. */
+    public void repair() {
+        resume();
+        remount();
+        try {
+            Files.deleteIfExists(fillerFile());
+        } catch (IOException e) {
+            throw new HarnessException(fillerFile() + " cannot be deleted: " + e, e);
+        }
+    }
+
+    private void remount() {
+        Commands.run("umount", inner.toString());
+        Commands.run("umount", outer.toString());
+        Commands.run("mount", "-o", "loop", outerImage.toString(), outer.toString());
+        mountInner();
+    }
+
+    /** Takes it away with all that is on it; the node should have ended. */
+    @Override
+    public void close() {
+        Commands.attempt("fsfreeze", "-u", outer.toString());
+        String left = Commands.attempt("umount", inner.toString());
+        left += Commands.attempt("umount", outer.toString());
+        deleteImage(outer);
+        if (Files.exists(outerImage)) {
+            System.err.println("a disk is left behind: " + left);
+        }
+    }
+
+    /** What an outer disk is in, unless it is mounted still. */
+    static void deleteImage(Path outer) {
+        try {
+            boolean mounted =
+                    Files.exists(outer)
+                            && !Files.getFileStore(outer)
+                                    .equals(Files.getFileStore(outer.resolveSibling(".")));
+            if (!mounted) {
+                Files.deleteIfExists(outer.resolveSibling(IMAGE));
+            }
+        } catch (IOException e) {
+            System.err.println("the image of " + outer + " is left behind: " + e.getMessage());
+        }
+    }
+}
