@@ -81,13 +81,14 @@
       --sun-misc-unsafe-memory-access=allow
       -XX:+UseCompactObjectHeaders
       ${carillon.test.compiler}
+      -Dtests.all=${tests.all}
       -Xmx1500m</carillon.test.jvmArgs>
     <!-- Short lives: Java's second compiler, a concurrent collector, and hooks that only fuzzing needs, cost more than they bring.
          A small space for classes or for code causes full collections, which stop tests for seconds. -->
     <carillon.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -Djazzer.hooks=false</carillon.test.compiler>
 
-    <!-- Tests that need more than Java have this tag; the profile `all` runs them, too. -->
-    <tests.leftOut>programs</tests.leftOut>
+    <!-- The tags that the default tier excludes: see node/design/testing.md. -->
+    <tests.leftOut>programs,soak,cluster &amp; !smoke</tests.leftOut>
     <tests.all>false</tests.all>
   </properties>
 
@@ -688,12 +689,11 @@
   </build>
 
   <profiles>
-    <!-- All tests, and the linters. What they need beside Java is installed by `.ci/run`. -->
+    <!-- Adds clusters, real servers and the linters. What they need beside Java is installed by `.ci/run`. -->
     <profile>
       <id>all</id>
       <properties>
-        <!-- What takes minutes: -Dtests.leftOut= -Dit.test=NAME -->
-        <tests.leftOut>long</tests.leftOut>
+        <tests.leftOut>soak</tests.leftOut>
         <tests.all>true</tests.all>
       </properties>
       <build>

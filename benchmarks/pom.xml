@@ -117,8 +117,8 @@
             <configuration>
               <skip>${tests.all}</skip>
               <target>
-                <echo>Left out: the tests that need more than Java: other MQTT clients and brokers, browsers, networks and disks that fail; and the linters.</echo>
-                <echo>.ci/run installs what they need on Debian (as root) and runs all; with it installed, mvn -B -ntp verify -Pall does.</echo>
+                <echo>Not run: tests with clusters or other programs, and the linters.</echo>
+                <echo>.ci/run installs what they need (Debian, as root) and runs them; .ci/soak runs the long, randomized tests.</echo>
               </target>
             </configuration>
           </execution>

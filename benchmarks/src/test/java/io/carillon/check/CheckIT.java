@@ -12,8 +12,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * A run of some two minutes on a cluster: what was acknowledged is kept whatever happens to the
- * nodes. The README tells of longer ones.
+ * A short run on a cluster: what was acknowledged is kept whatever happens to the nodes. {@code
+ * .ci/soak} runs longer ones.
  */
 @Tag("programs")
 @Execution(ExecutionMode.CONCURRENT)
@@ -23,7 +23,7 @@ final class CheckIT {
     static final int FIRST = 0;
 
     private static final String OPTIONS =
-            "--nodes 3 --seconds 100 --rate 100 --settle 120 --seed 20261122"
+            "--nodes 3 --seconds 60 --rate 100 --settle 120 --seed 20261122"
                     + " --faults all --network --disks --fleet 60 --busy-machine";
 
     /** Kept if it fails: the history and the logs of the nodes are in it. */

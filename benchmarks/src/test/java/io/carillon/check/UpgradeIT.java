@@ -3,7 +3,8 @@ package io.carillon.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
+import io.carillon.testing.BrokerProcess;
+import io.carillon.testing.Release;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,9 +20,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("programs")
 @Execution(ExecutionMode.CONCURRENT)
 final class UpgradeIT {
-    private static final String RELEASED = "d6ec48ce";
-    private static final Path TODAYS =
-            Path.of("../node/target/carillon/bin/carillon").toAbsolutePath().normalize();
     private static final int NODES = 3;
 
     /** It ends once all nodes are upgraded; the seed draws short times between them. */
@@ -34,28 +32,20 @@ final class UpgradeIT {
 
     @Test
     void aReleaseAndTodaysBuildKeepTheirPromisesTogether() throws Exception {
-        Path released = released().resolve("bin/carillon");
+        Path released = Release.latest().distribution().resolve("bin/carillon");
         CheckProgram.Ended ended =
                 CheckProgram.run(
-                        folder, OPTIONS + " --carillon " + released + " --upgrade-to " + TODAYS);
+                        folder,
+                        OPTIONS
+                                + " --carillon "
+                                + released
+                                + " --upgrade-to "
+                                + BrokerProcess.LAUNCHER);
         System.out.println(ended.output());
         assertEquals(0, ended.exit(), ended.output());
         for (int node = 1; node <= NODES; node++) {
             String upgraded = "node-" + node + " gets the other program";
             assertTrue(ended.output().contains(upgraded), upgraded);
-        }
-    }
-
-    /** Builds it from git if it is not there; what is in the way is in the output. */
-    private static Path released() throws IOException, InterruptedException {
-        Process script =
-                new ProcessBuilder("../.ci/released", RELEASED)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
-        try (var said = script.inputReader()) {
-            String distribution = said.readLine();
-            assertEquals(0, script.waitFor(), ".ci/released " + RELEASED + ": see the output");
-            return Path.of(String.valueOf(distribution));
         }
     }
 }

@@ -5,29 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.testing.HarnessException;
-import io.carillon.testing.InstalledProgram;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The script compares the distribution's broker with the relay, and with Mosquitto if it is there.
- */
+/** The script compares the distribution's broker with the relay and Mosquitto. */
+@Tag("programs")
 final class CompareIT {
     @TempDir Path folder;
 
     @Test
     void measuresAndLeavesItsResults() throws IOException, InterruptedException {
-        boolean mosquitto = InstalledProgram.search("mosquitto").isPresent();
+
         File output = folder.resolve("output.txt").toFile();
         Process compare =
                 new ProcessBuilder(
                                 Path.of("compare").toAbsolutePath().toString(),
                                 "--brokers",
-                                mosquitto ? "carillon,mosquitto,relay" : "carillon,relay",
+                                "carillon,mosquitto,relay",
                                 "--scenarios",
                                 "pairs-q0,fan-out-q0",
                                 "--rounds",
@@ -49,7 +48,7 @@ final class CompareIT {
         assertEquals(0, compare.waitFor(), () -> read(output.toPath()));
         String page = read(folder.resolve("results/comparison.md"));
         assertTrue(page.contains("| carillon "), page);
-        assertEquals(mosquitto, page.contains("| mosquitto "), page);
+        assertTrue(page.contains("| mosquitto "), page);
         String json = read(folder.resolve("results/results.json"));
         assertTrue(json.contains("\"load\": \"fan-out-q0\""), json);
         RunReport report = readReport("pairs-q0-carillon-1.json");

@@ -7,16 +7,12 @@ import io.carillon.check.CheckProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,14 +25,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * clients go and who leads what is not in the seed. So a run in which all was kept is followed by
  * one with the next seed, {@value #RUNS_MAX} at most, and the output tells of each.
  */
-@Tag("programs")
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("soak")
+@Tag("planted")
 final class PlantedBugsIT {
     private static final int KEPT = 0;
     private static final int BROKEN = 1;
     private static final int RUNS_MAX = 3;
     private static final int SETTLE_SECONDS = 20;
-    private static final int PLANTED = 2;
 
     /** Kept if it fails: the histories and the logs of the nodes are in it. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -69,11 +64,8 @@ final class PlantedBugsIT {
         return Arguments.of(bug, promise, nodes, faults, options);
     }
 
-    /** Some, by chance, as each takes a minute or two: {@code -Dcarillon.plantedBugs=8} for all. */
-    static Stream<Arguments> bugs() {
-        List<Arguments> shuffled = new ArrayList<>(ALL);
-        Collections.shuffle(shuffled);
-        return shuffled.stream().limit(Integer.getInteger("carillon.plantedBugs", PLANTED));
+    static List<Arguments> bugs() {
+        return ALL;
     }
 
     @ParameterizedTest

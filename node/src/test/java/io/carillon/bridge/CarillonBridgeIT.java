@@ -32,11 +32,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Bridges from one Carillon to another. */
 @WithOwnNodes
+@Tag("cluster")
 final class CarillonBridgeIT {
     @TempDir Path folder;
     @AutoClose private final Clients clients = new Clients();

@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node of a cluster has less free on its disk than it wants. */
 @WithOwnNodes
+@Tag("cluster")
 final class FullDiskIT {
     /** So that each shard has some. */
     private static final int SESSIONS = 12;

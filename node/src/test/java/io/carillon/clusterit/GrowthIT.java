@@ -14,12 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From one node to three, to five, and back: what clients left behind is there all along. */
 @WithOwnNodes
 @Order(1)
+@Tag("cluster")
 final class GrowthIT {
     @TempDir Path folder;
 

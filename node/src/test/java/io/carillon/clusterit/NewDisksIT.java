@@ -18,12 +18,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes lose what they have, or some of it. */
 @WithOwnNodes
 @Order(3)
+@Tag("cluster")
 final class NewDisksIT {
 
     @RegisterExtension

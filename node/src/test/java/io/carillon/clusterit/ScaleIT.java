@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes are added to a cluster that is at work, and taken out of it. */
 @WithOwnNodes
 @Order(4)
+@Tag("cluster")
 final class ScaleIT {
     private static final int MESSAGES_PER_SECOND = 50;
     private static final int SOME = 150;

@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node has other settings than the rest, as while they are changed node by node. */
 @WithOwnNodes
+@Tag("cluster")
 final class UnevenSettingsIT {
     private static final int LARGE = 17 << 20;
     private static final int SHARDS = 4;

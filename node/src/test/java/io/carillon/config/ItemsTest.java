@@ -9,9 +9,11 @@ import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Items;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.source.YamlSource;
+import io.carillon.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +78,7 @@ final class ItemsTest {
 
     @Test
     void anyItemsAreReadBack() {
-        RandomGenerator random = RandomGenerator.getDefault();
+        RandomGenerator random = new Random(Seeds.one(1));
         for (int i = 0; i < 10_000; i++) {
             List<String> items =
                     random.ints(random.nextInt(1, 4), 0, 1 << 12)

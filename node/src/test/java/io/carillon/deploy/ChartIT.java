@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Helm takes the chart, Kubernetes what Helm makes of it, and mistakes are named. */
 @WithOwnNodes
+@Tag("programs")
 final class ChartIT {
     private static final String REFERENCE = "../../node/src/main/dist/conf/carillon.yaml";
 

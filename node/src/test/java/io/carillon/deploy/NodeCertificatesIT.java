@@ -21,11 +21,13 @@ import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** New releases of the chart encrypt what nodes tell each other, and running ones go on. */
 @WithOwnNodes
+@Tag("programs")
 final class NodeCertificatesIT {
     private static final String SECRET = "carillon-node-tls-generated";
 

@@ -24,10 +24,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The values that say how pods run, and where, arrive in the StatefulSet. */
+@Tag("programs")
 final class PodValuesIT {
     private static final Chart OPEN_SHIFT = Chart.example("openshift");
     private static final NodePod POD = NodePod.of(OPEN_SHIFT);

@@ -148,7 +148,7 @@ final class SmallContainersIT {
         }
     }
 
-    @Tag("long")
+    @Tag("soak")
     @Test
     void retainedMessagesForSeveral() throws Exception {
         int messages = 1_500;
@@ -168,7 +168,7 @@ final class SmallContainersIT {
                 });
     }
 
-    @Tag("long")
+    @Tag("soak")
     @Test
     void largePacketsForSeveral() throws Exception {
         for (int i = 0; i < 6; i++) {
@@ -194,7 +194,7 @@ final class SmallContainersIT {
     }
 
     /** Clients that read nothing of what they are sent; a slow machine may send publishers away. */
-    @Tag("long")
+    @Tag("soak")
     @Test
     void slowReaders() throws Exception {
         List<BulkClient> readers = new ArrayList<>();
@@ -222,7 +222,7 @@ final class SmallContainersIT {
     }
 
     /** Who is not let in in time would come again later. */
-    @Tag("long")
+    @Tag("soak")
     @Test
     void manyTlsHandshakes() throws Exception {
         AtomicInteger served = new AtomicInteger();
@@ -241,7 +241,7 @@ final class SmallContainersIT {
     }
 
     /** A backup, and a node that gets all copies anew from the others. */
-    @Tag("long")
+    @Tag("soak")
     @Test
     void copiesOfAllThatWaits() throws Exception {
         subscribe("filler", "fill");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.WithOwnNodes;
+import io.carillon.testing.cluster.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,8 +44,9 @@ final class ClusterScriptIT {
     }
 
     @Test
+    @Tag("cluster")
     void startsThreeNodesSaysWhichOneEndsStartsItAgainAndStopsAll() throws Exception {
-        String host = host();
+        String host = Loopback.host().address();
         Process script = run("--host", host, "--base-dir", "nodes");
         awaitOutput(script, "carillon-cluster ready");
         List<ProcessHandle> nodes = nodes();
@@ -65,7 +68,8 @@ final class ClusterScriptIT {
 
     @Test
     void showsTheLogOfANodeThatDoesNotStartAndStopsTheOthers() throws Exception {
-        Process script = run("--host", host(), "--nodes", "2", "--set", "node.nam=x");
+        Process script =
+                run("--host", Loopback.host().address(), "--nodes", "2", "--set", "node.nam=x");
         assertEquals(1, exitStatus(script), output());
         assertTrue(output().contains("did you mean node.name?"), output());
         assertTrue(output().contains("n1 did not start; its log, ./data/n1.log,"), output());
@@ -86,12 +90,6 @@ final class ClusterScriptIT {
         Process script = run(options.split(" "));
         assertEquals(1, exitStatus(script), output());
         assertEquals("carillon-cluster: " + message + "\n", output());
-    }
-
-    /** An address of the loopback interface where every port is free. */
-    private static String host() {
-        long pid = ProcessHandle.current().pid();
-        return "127.%d.%d.250".formatted(1 + (pid >> 8) % 254, pid & 255);
     }
 
     private Process run(String... options) throws IOException {

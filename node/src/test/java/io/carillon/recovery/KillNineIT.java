@@ -1,6 +1,7 @@
 package io.carillon.recovery;
 
 import io.carillon.testing.BrokerProcess;
+import io.carillon.testing.Seeds;
 import io.carillon.testing.WithOwnNodes;
 import java.nio.file.Path;
 import java.util.Random;
@@ -10,15 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A broker that is killed again and again at random moments, in the middle of traffic or while it
- * starts, keeps every promise it gave by an acknowledgement. {@code -Dcarillon.kill.seed} repeats
- * the choices of a run; {@code -Dcarillon.kill.most} and {@code -Dcarillon.kill.seconds} make it
- * longer.
+ * starts, keeps every promise it gave by an acknowledgement. {@code -Dcarillon.kill.most} and
+ * {@code -Dcarillon.kill.seconds} make it longer.
  */
 @WithOwnNodes
 final class KillNineIT {
     private static final int KILLS_MIN = 3;
     private static final int KILLS_MAX = Integer.getInteger("carillon.kill.most", 20);
-    private static final int SECONDS = Integer.getInteger("carillon.kill.seconds", 45);
+    private static final int SECONDS = Integer.getInteger("carillon.kill.seconds", 15);
 
     /** The most acknowledgements between two kills. */
     private static final double ROUND_MAX = 1_500;
@@ -33,8 +33,7 @@ final class KillNineIT {
      */
     @Test
     void nothingAcknowledgedIsLostAndQos2ComesOnce() throws Exception {
-        long seed = Long.getLong("carillon.kill.seed", System.nanoTime());
-        System.out.println("KillNineIT: -Dcarillon.kill.seed=" + seed);
+        long seed = Seeds.one(1);
         BrokerProcess broker = BrokerProcess.start(folder.resolve("data"));
         int kills = 0;
         try {

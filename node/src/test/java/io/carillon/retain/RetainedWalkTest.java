@@ -13,6 +13,7 @@ import io.carillon.record.ShardRecord.Heard;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.memory.MemoryStore;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -42,8 +43,7 @@ class RetainedWalkTest {
     private final RetainedMessages retained = new RetainedMessages(1, store, () -> {}, 1 << 20);
 
     static LongStream seeds() {
-        return LongStream.concat(
-                LongStream.range(1, 20), RandomGenerator.getDefault().longs(5, 0, 1_000_000));
+        return Seeds.range(1, 19);
     }
 
     /** [MQTT-4.7.1-1] [MQTT-4.7.2-1] [MQTT-4.7.3-4] [MQTT3-4.7.2-1] */

@@ -7,6 +7,7 @@ import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.ShardSettings;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -18,8 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A whole node's shards under clients that come and go and a power supply that fails: what was
  * acknowledged arrives, in order, and at QoS 2 once; wills do, too; and at the end nothing is left
- * over. For a longer run: {@code -Dcarillon.shard.seeds=N}, for one seed {@code
- * -Dcarillon.shard.seed=S}.
+ * over.
  */
 class ShardModelTest {
     private static final int STEPS = 4_000;
@@ -40,14 +40,7 @@ class ShardModelTest {
     private int crashes;
 
     static LongStream seeds() {
-        Long one = Long.getLong("carillon.shard.seed");
-        if (one != null) {
-            return LongStream.of(one);
-        }
-        int more = Integer.getInteger("carillon.shard.seeds", 2);
-        return LongStream.concat(
-                LongStream.of(1, 2, 3, 4, 5),
-                RandomGenerator.getDefault().longs(more, 1, 1_000_000_000));
+        return Seeds.range(1, 5);
     }
 
     /**

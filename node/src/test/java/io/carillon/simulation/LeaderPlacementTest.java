@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.replication.raft.group.ReplicaStats;
+import io.carillon.testing.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Where leaders go when nodes are slow or die. Counts Raft terms, in simulated time. */
 class LeaderPlacementTest {
-    private final Simulation simulation =
-            new Simulation(Long.getLong("carillon.firstSeed", 7), Simulation.NODES);
+    private final Simulation simulation = new Simulation(Seeds.one(7), Simulation.NODES);
 
     @Test
     void aSlowNodeLeadsNothingUntilItRecovers() {

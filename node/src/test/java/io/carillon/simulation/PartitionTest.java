@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.Seeds;
+import io.carillon.testing.Tiers;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -25,10 +26,10 @@ class PartitionTest {
     private PartitionProbes probes;
 
     static Stream<Arguments> clusters() {
-        long first = Long.getLong("carillon.firstSeed", 1);
-        return LongStream.range(first, first + Math.max(1, Long.getLong("carillon.seeds", 0)))
+        List<Integer> sizes = Tiers.includesClusters() ? List.of(3, 9, 30) : List.of(3, 9);
+        return Seeds.of(1)
                 .boxed()
-                .flatMap(seed -> Stream.of(3, 9, 30).map(nodes -> Arguments.of(nodes, seed)));
+                .flatMap(seed -> sizes.stream().map(nodes -> Arguments.of(nodes, seed)));
     }
 
     private void begin(int nodes, long seed) {

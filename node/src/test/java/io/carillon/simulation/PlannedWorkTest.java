@@ -3,6 +3,7 @@ package io.carillon.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.testing.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -81,8 +82,7 @@ class PlannedWorkTest {
     }
 
     private static LongStream seeds() {
-        long first = Long.getLong("carillon.firstSeed", 7);
-        return LongStream.range(first, first + Math.max(1, Long.getLong("carillon.seeds", 0)));
+        return Seeds.of(7);
     }
 
     private static SteadyLoad begin(Simulation simulation) {

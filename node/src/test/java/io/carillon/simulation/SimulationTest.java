@@ -3,16 +3,16 @@ package io.carillon.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.simulation.Chaos.Strength;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clusters with clients, whose chances all come from a seed, which repeats a run exactly. {@code
- * -Dcarillon.seeds=1000} runs so many more, with everything that can happen, from {@code
- * -Dcarillon.firstSeed} on; {@code -Dcarillon.trace=true} tells what happens.
+ * -Dcarillon.trace=true} tells what happens.
  */
 class SimulationTest {
     private static final int SECONDS = 6;
@@ -25,12 +25,10 @@ class SimulationTest {
         assertEquals(List.of(), broken(8, SECONDS, Strength.ALL));
     }
 
-    /** Seeds that nobody chose. */
     @Test
     void promisesAreKeptWhileLeadersChange() {
         List<String> bad = new ArrayList<>();
-        new Random()
-                .longs(2, 1_000, Integer.MAX_VALUE)
+        Seeds.of(1_001, 1_002)
                 .forEach(seed -> bad.addAll(broken(seed, GENTLE_SECONDS, Strength.GENTLE)));
         assertEquals(List.of(), bad);
     }
@@ -60,19 +58,19 @@ class SimulationTest {
 
     @Test
     void aSeedRepeatsARun() {
-        long seed = Long.getLong("carillon.firstSeed", 21);
+        long seed = Seeds.one(21);
         assertEquals(
                 Simulation.run(seed, GENTLE_SECONDS, Strength.ALL),
                 Simulation.run(seed, GENTLE_SECONDS, Strength.ALL));
     }
 
     @Test
+    @Tag("soak")
     void manySeedsOnDemand() {
-        long first = Long.getLong("carillon.firstSeed", 100_000);
-        long count = Long.getLong("carillon.seeds", 0);
+
         Strength strength = Strength.valueOf(System.getProperty("carillon.strength", "ALL"));
         int seconds = strength == Strength.CUTS ? CUT_SECONDS : DEMANDED_SECONDS;
-        run(LongStream.range(first, first + count), seconds, strength);
+        run(Seeds.of(100_000), seconds, strength);
     }
 
     private static void run(LongStream seeds, int seconds, Strength strength) {

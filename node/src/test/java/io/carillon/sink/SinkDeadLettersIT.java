@@ -12,6 +12,7 @@ import io.carillon.api.v1.ListSinksRequest;
 import io.carillon.api.v1.Sink;
 import io.carillon.api.v1.SinkServiceGrpc.SinkServiceBlockingStub;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.Seeds;
 import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
@@ -37,13 +38,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three nodes write to PostgreSQL under load while routine database operations, bad messages and
- * kills come in random order. {@code -Dcarillon.seed} repeats an order; {@code
- * -Dcarillon.sinkRounds=20} is the long run.
+ * kills come in random order. {@code -Dcarillon.sinkRounds=20} is the long run.
  */
 @Tag("programs")
 @WithOwnNodes
 final class SinkDeadLettersIT {
-    private static final long SEED = Long.getLong("carillon.seed", System.nanoTime());
+    private static final long SEED = Seeds.one(1);
     private static final int ROUNDS = Integer.getInteger("carillon.sinkRounds", 1);
 
     /** Multiples of the first are always bad messages; those of the second during one fault. */

@@ -9,6 +9,7 @@ import io.carillon.api.v1.ListSinksRequest;
 import io.carillon.api.v1.Sink;
 import io.carillon.e2e.broker.Link;
 import io.carillon.testing.AdminCalls;
+import io.carillon.testing.Seeds;
 import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.Cluster;
 import io.carillon.testing.cluster.ClusterNode;
@@ -41,7 +42,7 @@ final class SinkFaultsIT {
 
     @TempDir Path folder;
 
-    private final Random random = new Random();
+    private final Random random = new Random(Seeds.one(1));
 
     @Test
     void whatIsAcknowledgedArrivesOnceAndInOrder() throws Exception {

@@ -4,7 +4,6 @@ import io.carillon.testing.Carillonctl.Program;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -21,35 +20,9 @@ import java.util.Map;
  * @param folder of the distribution
  */
 public record ReleasedBuild(Path folder) {
-    /** Nodes of it and of today's build work together. */
-    private static final String COMMIT = Release.latest().commit();
 
-    private static final Path SCRIPT = Path.of("../.ci/released").toAbsolutePath().normalize();
-
-    /**
-     * Finds it, or builds it.
-     *
-     * @throws AssertionError if that fails; what the script says is in the output
-     */
     public static ReleasedBuild get() {
-        try {
-            Process script =
-                    new ProcessBuilder(SCRIPT.toString(), COMMIT)
-                            .redirectError(ProcessBuilder.Redirect.INHERIT)
-                            .start();
-            try (var said = script.inputReader()) {
-                String folder = said.readLine();
-                if (script.waitFor() != 0 || folder == null) {
-                    throw new AssertionError(SCRIPT + " " + COMMIT + " failed: see the output");
-                }
-                return new ReleasedBuild(Path.of(folder));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
-        }
+        return new ReleasedBuild(Release.latest().distribution());
     }
 
     /** Its program of that name. */

@@ -9,6 +9,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,11 +40,8 @@ class PartyTest {
 
     private record Entry(TestSubscriber subscriber, String filter) {}
 
-    /** Three seeds for ever, two of the day. */
     static LongStream seeds() {
-        return LongStream.concat(
-                LongStream.of(1, 42, 20261121),
-                LongStream.of(System.nanoTime(), new Object().hashCode()));
+        return Seeds.of(1, 42, 20261121);
     }
 
     /** What was told: "party filter", with the counts of shared ones. */

@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -29,11 +30,8 @@ class TrieModelTest {
 
     private record Entry(TestSubscriber subscriber, Subscription subscription) {}
 
-    /** Three seeds for ever, two of the day. */
     static LongStream seeds() {
-        return LongStream.concat(
-                LongStream.of(1, 42, 20261121),
-                LongStream.of(System.nanoTime(), new Object().hashCode()));
+        return Seeds.of(1, 42, 20261121);
     }
 
     private final TopicTrie trie = new TopicTrie();

@@ -2,25 +2,20 @@ package io.carillon.cluster.interest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.testing.Seeds;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Some minutes of a cluster in trouble, per seed. The seeds of the build are fixed ones and a few
- * by the clock; {@code -Dinterest.seeds=N} adds more. A failing seed stands in the test's name.
- */
+/** Some minutes of a cluster in trouble, per seed. A failing seed stands in the test's name. */
 class InterestSimulationTest {
     /** Seeds that have found something. */
     private static final long[] OLD = {19, 23, 1465, 1570, 1572, 1813};
 
     static LongStream seeds() {
-        long base = System.nanoTime() & 0xffff_ffffL;
-        return LongStream.concat(
-                LongStream.concat(LongStream.rangeClosed(1, 8), LongStream.of(OLD)),
-                LongStream.range(base, base + Long.getLong("interest.seeds", 3)));
+        return LongStream.concat(Seeds.range(1, 8), LongStream.of(OLD));
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.cluster.link.inbound.Batch;
 import io.carillon.cluster.link.message.Message;
 import io.carillon.cluster.link.peer.LinkStats;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,16 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * seed.
  */
 class LinkSeedsTest {
-    /** {@code -Dcarillon.link.seeds=5000} for a long run. */
-    private static final int FIXED = Integer.getInteger("carillon.link.seeds", 40);
 
-    private static final int RANDOM = 5;
     private static final int NODES = 3;
     private static final int STEPS = 300;
 
     static Stream<Long> seeds() {
-        return Stream.concat(
-                LongStream.range(0, FIXED).boxed(), new Random().longs(RANDOM).boxed());
+        return Seeds.range(0, 39).boxed();
     }
 
     @ParameterizedTest

@@ -21,11 +21,13 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Other ways than a complete list of seeds to find those who are there. */
 @Timeout(120)
+@Tag("cluster")
 class DiscoveryTest {
     private static final HostPort FIRST = loopback();
     private static RealNode first;

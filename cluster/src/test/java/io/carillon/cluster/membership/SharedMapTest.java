@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -147,8 +148,7 @@ class SharedMapTest {
     }
 
     static Random[] seeds() {
-        long fresh = new Random().nextLong(1_000_000);
-        return new Random[] {named(1), named(2), named(3), named(fresh), named(fresh + 1)};
+        return Seeds.range(1, 5).mapToObj(SharedMapTest::named).toArray(Random[]::new);
     }
 
     @ParameterizedTest(name = "{0}")

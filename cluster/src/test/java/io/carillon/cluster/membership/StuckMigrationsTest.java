@@ -14,11 +14,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two real members; one has partitions that are marked as migrating when the other dies. */
 @Timeout(120)
+@Tag("cluster")
 class StuckMigrationsTest {
     private final List<HostPort> ports = IntStream.range(0, 2).mapToObj(i -> loopback()).toList();
     private final List<RealNode> nodes = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.carillon.cluster.Epoch;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,14 +22,8 @@ import java.util.stream.LongStream;
 public final class Cases {
     private Cases() {}
 
-    /**
-     * Fixed seeds and some new ones; a failing test has its seed in its name. {@code
-     * -Dcarillon.seeds=5000} for a longer run.
-     */
     public static LongStream seeds() {
-        return LongStream.concat(
-                LongStream.rangeClosed(1, 20),
-                RandomGenerator.getDefault().longs(Integer.getInteger("carillon.seeds", 4)));
+        return Seeds.range(1, 20);
     }
 
     public static RandomGenerator random(long seed) {

@@ -32,7 +32,7 @@ final class ConsoleIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("soak")
     void passesWithAHundredThousandClients() throws Exception {
         run("test", Map.of("CROWD", "100000"));
     }

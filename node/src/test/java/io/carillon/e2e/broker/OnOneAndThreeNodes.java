@@ -1,5 +1,6 @@
 package io.carillon.e2e.broker;
 
+import io.carillon.testing.Tiers;
 import io.carillon.testing.WithOwnNodes;
 import io.carillon.testing.cluster.OneAtATime;
 import java.lang.annotation.ElementType;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 /**
  * The tests of a class run twice: with a {@link Broker} of one node, and with one of three, at
  * which each client is connected to the next node. All classes share both and run beside each
- * other; the tests of one run in order.
+ * other; the tests of one run in order. The default tier uses only the single node.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -41,6 +42,7 @@ public @interface OnOneAndThreeNodes {
                 ParameterDeclarations parameters, ExtensionContext context) {
             return Stream.<Supplier<Broker>>of(
                             () -> SharedBroker.of(context), () -> threeNodes(context))
+                    .limit(Tiers.includesClusters() ? 2 : 1)
                     .map(Supplier::get)
                     .map(Arguments::of);
         }

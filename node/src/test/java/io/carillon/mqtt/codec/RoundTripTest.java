@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.testing.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
@@ -25,7 +26,7 @@ class RoundTripTest {
             new DecoderLimits(65_536, 65_536, 65_535, 65_535, 200, 100, 100, true);
 
     static LongStream seeds() {
-        return LongStream.concat(LongStream.of(1, 2, 3, 42), new SplittableRandom().longs(4));
+        return Seeds.of(1, 2, 3, 42);
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** DTLS against OpenSSL, with delay, loss, duplication and negotiated record sizes. */
+@Tag("programs")
 final class DtlsOpenSslTest {
     private static final Link PERFECT = (_, datagram) -> List.of(datagram);
     private static final String CHANGE_CIPHER_SPEC = "14fefd0000";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.Epoch;
+import io.carillon.testing.Seeds;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.SharedGroup;
@@ -57,12 +58,8 @@ class RoutesSimulationTest {
     private int found;
     private RandomGenerator random = RandomGenerator.getDefault();
 
-    /** Five seeds for ever, five of the day. */
     static LongStream seeds() {
-        int more = Integer.getInteger("routes.seeds", 5);
-        return LongStream.concat(
-                LongStream.of(1, 2, 3, 42, 20261121),
-                new java.util.SplittableRandom(System.nanoTime()).longs(more));
+        return Seeds.of(1, 2, 3, 42, 20261121);
     }
 
     @ParameterizedTest

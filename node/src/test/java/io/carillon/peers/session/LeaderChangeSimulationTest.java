@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,8 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Clients of durable sessions at three nodes while leaders change at any step, nodes die, and what
  * was not committed vanishes or not: what was acknowledged arrives, in order, at QoS 2 once, and
- * nothing is sent twice on a connection that lives. For a longer run: {@code
- * -Dcarillon.sessions.seeds=N}, for one seed {@code -Dcarillon.sessions.seed=S}.
+ * nothing is sent twice on a connection that lives.
  */
 class LeaderChangeSimulationTest {
     private static final int STEPS = 6_000;
@@ -37,14 +37,7 @@ class LeaderChangeSimulationTest {
     private int deaths;
 
     static LongStream seeds() {
-        Long one = Long.getLong("carillon.sessions.seed");
-        if (one != null) {
-            return LongStream.of(one);
-        }
-        int more = Integer.getInteger("carillon.sessions.seeds", 3);
-        return LongStream.concat(
-                LongStream.of(1, 2, 3, 4, 5),
-                RandomGenerator.getDefault().longs(more, 1, 1_000_000_000));
+        return Seeds.range(1, 5);
     }
 
     /** [MQTT-4.3.2-4] [MQTT-4.3.3-10] [MQTT-4.4.0-1] [MQTT-4.6.0-1] [MQTT-3.3.4-9]. */

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A memory limit such as a container has: a cgroup (version 1) of the test's own. Needs root. The
- * kernel ends what takes more.
+ * A memory limit such as a container has: a cgroup of the test's own. Needs root. The kernel ends
+ * what takes more.
  */
 public final class MemoryLimit implements AutoCloseable {
-    private static final Path GROUPS = Path.of("/sys/fs/cgroup/memory");
+    private static final boolean V2 = Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers"));
+    private static final Path GROUPS = Path.of("/sys/fs/cgroup", V2 ? "" : "memory");
     private static final AtomicInteger LAST = new AtomicInteger();
 
     private final Path group;
@@ -23,10 +24,10 @@ public final class MemoryLimit implements AutoCloseable {
         group = GROUPS.resolve(name);
         try {
             Files.createDirectory(group);
-            write(group.resolve("memory.limit_in_bytes"), Long.toString(bytes));
+            write(group.resolve(V2 ? "memory.max" : "memory.limit_in_bytes"), Long.toString(bytes));
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "this test needs root, and cgroups of version 1 at " + GROUPS, e);
+                    "this test needs root, and the memory controller at " + GROUPS, e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.carillon.testing;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,6 +17,14 @@ public enum Release {
 
     public String commit() {
         return commit;
+    }
+
+    /** Its distribution. The first call on a machine builds it from git, which takes minutes. */
+    public Path distribution() {
+        String output = Commands.runIn(Path.of("."), 1_200, List.of("../.ci/released", commit));
+        // Maven may leave terminal escape codes before the path.
+        String last = output.lines().toList().getLast();
+        return Path.of(last.substring(last.indexOf('/')));
     }
 
     public static Release latest() {

@@ -5,9 +5,9 @@ import io.carillon.storage.Store;
 import io.carillon.storage.memory.MemoryStore;
 import io.carillon.storage.rocks.RocksSettings;
 import io.carillon.storage.rocks.RocksStore;
+import io.carillon.testing.Seeds;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,10 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OverlayModelTest {
     private static final List<Space> SPACES = List.of(new Space("a"), new Space("b"));
 
-    /** Fixed seeds and some new ones; a failing test has its seed in its name. */
     static LongStream seeds() {
-        return LongStream.concat(
-                LongStream.rangeClosed(1, 20), RandomGenerator.getDefault().longs(4));
+        return Seeds.range(1, 20);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.carillon.api.cli.importer.Probe;
 import io.carillon.bridge.Mosquitto;
 import io.carillon.node.Broker;
 import io.carillon.testing.FreePorts;
+import io.carillon.testing.Seeds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs Mosquitto and the imported Carillon on generated configurations. Carillon never permits
- * more, and less only where the report says so. {@code -Dcarillon.import.seeds=N} runs more.
+ * more, and less only where the report says so.
  */
 @Tag("programs")
 final class MosquittoDifferentialTest {
@@ -78,7 +79,7 @@ final class MosquittoDifferentialTest {
     @TempDir Path out;
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("carillon.import.seeds", 24));
+        return Seeds.range(0, 23);
     }
 
     @ParameterizedTest(name = "seed {0}")

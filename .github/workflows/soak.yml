@@ -1,0 +1,52 @@
+name: soak
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  soak:
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [tests, planted, faults, fuzz]
+    runs-on: ubuntu-24.04
+    # The tests need Debian's packages, network namespaces, loop devices and cgroups.
+    container:
+      image: debian:12
+      options: --init --privileged --cgroupns=host --volume /dev:/dev
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl git maven procps unzip
+      # The upgrade tests build earlier releases from the history.
+      - uses: actions/checkout@v4
+        with: {fetch-depth: 0, persist-credentials: false}
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-java@v4
+        with: {distribution: temurin, java-version: 25}
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-
+      - uses: actions/cache@v4
+        if: matrix.stage == 'fuzz'
+        with:
+          path: '**/.cifuzz-corpus'
+          key: corpus-${{ github.run_id }}
+          restore-keys: corpus-
+      - run: .ci/soak ${{ matrix.stage }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: ${{ matrix.stage }}
+          path: |
+            **/target/*-reports
+            **/target/fuzz/*.log
+            **/src/test/resources/**/*FuzzTestInputs
+            benchmarks/target/soak.*
+            benchmarks/target/campaign
