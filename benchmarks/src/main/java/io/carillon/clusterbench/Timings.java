@@ -1,6 +1,9 @@
 package io.carillon.clusterbench;
 
 import io.carillon.compare.Project;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.net.client.BlockingClient;
 import io.carillon.nodes.Nodes;
 import io.carillon.testing.HarnessException;
 import io.carillon.testing.cluster.ClusterNode;
@@ -57,10 +60,11 @@ final class Timings {
     void takeover(Nodes nodes, String where, int count) throws IOException {
         Durations times = new Durations();
         List<ClusterNode> all = nodes.nodes();
-        BlockingClient last = new BlockingClient(all.getFirst().mqtt());
+        BlockingClient last = new BlockingClient(all.getFirst().mqtt(), MqttVersion.V5);
         last.connect("wanderer");
         for (int i = 1; i <= 2 * count; i++) {
-            BlockingClient next = new BlockingClient(all.get(i % all.size()).mqtt());
+            BlockingClient next =
+                    new BlockingClient(all.get(i % all.size()).mqtt(), MqttVersion.V5);
             long began = System.nanoTime();
             if (!next.connect("wanderer")) {
                 page.note("FAULT: a session was not there at a takeover, " + where);
@@ -80,11 +84,11 @@ final class Timings {
         Durations times = new Durations();
         int number = 0;
         for (ClusterNode node : nodes.nodes()) {
-            try (BlockingClient client = new BlockingClient(node.mqtt())) {
+            try (BlockingClient client = new BlockingClient(node.mqtt(), MqttVersion.V5)) {
                 client.connect("subscriber");
                 for (int i = 0; i < 2 * count; i++) {
                     long began = System.nanoTime();
-                    client.subscribe("suback/" + number++);
+                    client.subscribe("suback/" + number++, QoS.AT_MOST_ONCE);
                     if (i >= count) {
                         times.add(System.nanoTime() - began);
                     }
@@ -97,7 +101,7 @@ final class Timings {
     /** From kill -9 of each node in turn until sessions of all shards can be attached. */
     void failover(Nodes nodes, int rounds) throws IOException, InterruptedException {
         for (int i = 0; i < SESSIONS; i++) {
-            try (BlockingClient client = new BlockingClient(nodes.node(0).mqtt())) {
+            try (BlockingClient client = new BlockingClient(nodes.node(0).mqtt(), MqttVersion.V5)) {
                 client.connect("session-" + i);
             }
         }
@@ -131,7 +135,7 @@ final class Timings {
     private static void untilAnswers(String clientId, InetSocketAddress at) {
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(FAILOVER_SECONDS_MAX);
         while (true) {
-            try (BlockingClient client = new BlockingClient(at)) {
+            try (BlockingClient client = new BlockingClient(at, MqttVersion.V5)) {
                 if (!client.connect(clientId)) {
                     throw new IllegalStateException(clientId + " has lost its session");
                 }

@@ -4,10 +4,18 @@ import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
 import io.carillon.config.node.LogConfig;
 import io.carillon.logging.Logging;
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.net.client.BlockingClient;
 import io.carillon.node.deployment.StartException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,16 +41,6 @@ import java.util.stream.Stream;
 final class AotTraining {
     private static final int MESSAGES = 200;
     private static final int SERVING_SECONDS_MAX = 60;
-
-    // MQTT 3.1.1; every packet is short, so that its length is one byte.
-    private static final String CONNECT = "100d00044d5154540400003c0001";
-    private static final String SUBSCRIBE = "82080001" + "0003612f23" + "01";
-    private static final String PUBLISH = "32090003612f62" + "0001" + "6869";
-    private static final String DISCONNECT = "e000";
-    private static final int CONNACK_BYTES = 4;
-    private static final int SUBACK_BYTES = 5;
-    private static final int PUBACK = 0x40;
-    private static final int IDENTIFIER_AT = 5;
 
     private AotTraining() {}
 
@@ -109,7 +106,7 @@ final class AotTraining {
             }
             int clients = 0;
             for (Broker broker : brokers) {
-                publish(broker.address("tcp"), (byte) ('a' + clients++));
+                publish(broker.address("tcp"), "aot-" + clients++);
                 request(broker.address("websocket"), "/mqtt");
                 request(broker.httpAddress().orElseThrow(), "/metrics");
             }
@@ -131,32 +128,19 @@ final class AotTraining {
     }
 
     /** A durable client subscribes and publishes to itself. */
-    private static void publish(InetSocketAddress address, byte clientId) throws IOException {
-        try (Socket client = new Socket(address.getAddress(), address.getPort())) {
-            client.setTcpNoDelay(true); // else each message waits 40 ms behind the PUBACK before it
-            OutputStream out = client.getOutputStream();
-            InputStream in = client.getInputStream();
-            out.write(bytes(CONNECT));
-            out.write(clientId);
-            in.skipNBytes(CONNACK_BYTES);
-            out.write(bytes(SUBSCRIBE));
-            in.skipNBytes(SUBACK_BYTES);
-            byte[] publish = bytes(PUBLISH);
+    private static void publish(InetSocketAddress address, String clientId) throws IOException {
+        try (BlockingClient client = new BlockingClient(address, MqttVersion.V3_1_1)) {
+            client.connect(clientId);
+            client.subscribe("a/#", QoS.AT_LEAST_ONCE);
+            Message message = Message.of(Topic.of("a/b"), new byte[2]);
             for (int i = 0; i < MESSAGES; i++) {
-                out.write(publish);
-                awaitAcknowledgement(in, out);
+                client.send(new Publish(message, QoS.AT_LEAST_ONCE, false, false, 1));
+                while (client.expect(Packet.class) instanceof Publish delivery) {
+                    client.send(new Puback(delivery.packetId()));
+                }
             }
-            out.write(bytes(DISCONNECT));
+            client.send(new Disconnect(ReasonCode.SUCCESS, null));
         }
-    }
-
-    /** Acknowledges what comes before. */
-    private static void awaitAcknowledgement(InputStream in, OutputStream out) throws IOException {
-        for (int type = in.read(); type != PUBACK; type = in.read()) {
-            byte[] publish = in.readNBytes(in.read());
-            out.write(new byte[] {PUBACK, 2, publish[IDENTIFIER_AT], publish[IDENTIFIER_AT + 1]});
-        }
-        in.skipNBytes(in.read());
     }
 
     private static void request(InetSocketAddress address, String path) throws IOException {
@@ -172,10 +156,6 @@ final class AotTraining {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
-    }
-
-    private static byte[] bytes(String hex) {
-        return HexFormat.of().parseHex(hex);
     }
 
     private static void delete(Path folder) throws IOException {

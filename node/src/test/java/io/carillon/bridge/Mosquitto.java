@@ -4,27 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.e2e.client.Endpoint;
 import io.carillon.e2e.client.Transport;
-import io.carillon.testing.Commands;
 import io.carillon.testing.FreePorts;
 import io.carillon.testing.InstalledProgram;
+import io.carillon.testing.ManagedProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 
 /** A Mosquitto of Debian on a port of loopback that stays the same when it is started again. */
 public final class Mosquitto implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final Path folder;
     private final int port;
-    private Optional<Process> process = Optional.empty();
+    private ManagedProcess process;
 
     private Mosquitto(Path folder, int port) {
         this.folder = folder;
@@ -60,28 +56,11 @@ public final class Mosquitto implements AutoCloseable {
     }
 
     /** Starts it, again perhaps, on what it has saved. */
-    void start() throws IOException {
-        Path program = Path.of("/usr/sbin/mosquitto");
-        if (!Files.isExecutable(program)) {
-            program = InstalledProgram.find("mosquitto", "mosquitto");
-        }
-        Process started =
-                new ProcessBuilder(program.toString(), "-c", configuration().toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                        .start();
-        process = Optional.of(started);
-        Awaitility.await("Mosquitto accepts")
-                .atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(20))
-                .ignoreExceptions()
-                .until(
-                        () -> {
-                            try (Socket socket = new Socket()) {
-                                socket.connect(address());
-                                return started.isAlive();
-                            }
-                        });
+    void start() {
+        String program = InstalledProgram.find("mosquitto", "mosquitto").toString();
+        ProcessBuilder builder = new ProcessBuilder(program, "-c", configuration().toString());
+        process = new ManagedProcess("Mosquitto", builder, log());
+        process.awaitListening(port);
     }
 
     private Path log() {
@@ -97,15 +76,12 @@ public final class Mosquitto implements AutoCloseable {
     public void save() throws IOException {
         Path saved = folder.resolve("mosquitto.db");
         Files.deleteIfExists(saved);
-        Commands.run("kill", "-USR1", Long.toString(process.orElseThrow().pid()));
-        Awaitility.await("Mosquitto saves")
-                .atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> Files.exists(saved));
+        process.signal("USR1");
+        process.await("it saved", () -> Files.exists(saved));
     }
 
     void kill9() {
-        process.orElseThrow().destroyForcibly().onExit().join();
+        process.kill9();
     }
 
     public InetSocketAddress address() {

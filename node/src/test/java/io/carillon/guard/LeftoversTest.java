@@ -15,12 +15,10 @@ import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import io.carillon.testing.RawConnection;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,17 +33,7 @@ final class LeftoversTest {
     private static ReasonCode haunt(GuardedNode node, MqttVersion version, String clientId)
             throws IOException {
         Message message = Message.of(Topic.of("ghosts/" + clientId), new byte[WILL_BYTES]);
-        ConnectProperties lasting =
-                new ConnectProperties(
-                        HOUR_SECONDS,
-                        65_535,
-                        Integer.MAX_VALUE,
-                        0,
-                        false,
-                        true,
-                        null,
-                        null,
-                        UserProperties.NONE);
+        ConnectProperties lasting = ConnectProperties.expiringAfter(HOUR_SECONDS);
         boolean isV5 = version.hasProperties();
         try (RawConnection ghost = new RawConnection(node.address("tcp"), version)) {
             ghost.send(
@@ -68,12 +56,7 @@ final class LeftoversTest {
         try (GuardedNode node = new GuardedNode(folder, "mqtt.sessions.maxBytes=256KiB");
                 RawConnection client = node.connect("harmless")) {
             SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_MOST_ONCE);
-            client.send(
-                    new Subscribe(
-                            1,
-                            List.of(new Subscribe.Request("ghosts/#", options)),
-                            0,
-                            UserProperties.NONE));
+            client.send(Subscribe.of(1, "ghosts/#", options));
             client.expect(Suback.class);
             for (int i = 0; i < 5; i++) {
                 assertEquals(ReasonCode.SUCCESS, haunt(node, MqttVersion.V5, "ghost-" + i));

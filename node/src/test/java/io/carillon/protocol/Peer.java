@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.mqtt.packet.Connack;
 import io.carillon.mqtt.packet.Connect;
-import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Pingreq;
@@ -21,7 +20,6 @@ import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.testing.RawConnection;
 import java.io.IOException;
 import java.util.List;
@@ -60,20 +58,13 @@ final class Peer {
         return connection.expect(type);
     }
 
-    /** Subscribes to one filter and waits for the answer. */
     void subscribe(String filter, QoS qos) throws IOException {
-        assertEquals(
-                List.of(ReasonCode.granted(qos)), subscribe(filter, SubscriptionOptions.of(qos)));
+        connection.subscribe(filter, qos);
     }
 
     List<ReasonCode> subscribe(String filter, SubscriptionOptions options) throws IOException {
         int packetId = ++lastPacketId;
-        send(
-                new Subscribe(
-                        packetId,
-                        List.of(new Subscribe.Request(filter, options)),
-                        0,
-                        UserProperties.NONE));
+        send(Subscribe.of(packetId, filter, options));
         Suback suback = expect(Suback.class);
         assertEquals(packetId, suback.packetId());
         return suback.reasons();
@@ -116,10 +107,8 @@ final class Peer {
         expect(Pingresp.class);
     }
 
-    /** Says goodbye and waits until the broker has closed. */
     void disconnect() throws IOException {
-        send(new Disconnect(ReasonCode.SUCCESS, null));
-        connection.awaitClosed();
+        connection.disconnect();
     }
 
     /** Vanishes. */

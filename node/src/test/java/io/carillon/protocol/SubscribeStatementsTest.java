@@ -131,12 +131,7 @@ final class SubscribeStatementsTest {
     @ValueSource(booleans = {false, true})
     void noLocalIsNotForSharedSubscriptions(boolean durable) throws IOException {
         Peer peer = peer("nolocal", MqttVersion.V5, durable);
-        peer.send(
-                new Subscribe(
-                        1,
-                        List.of(new Subscribe.Request("$share/g/t", noLocal())),
-                        0,
-                        UserProperties.NONE));
+        peer.send(Subscribe.of(1, "$share/g/t", noLocal()));
         assertEquals(ReasonCode.PROTOCOL_ERROR, peer.expect(Disconnect.class).reason());
         peer.connection().expectClosed();
     }

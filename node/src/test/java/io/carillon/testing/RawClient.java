@@ -18,7 +18,6 @@ import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.mqtt.packet.UserProperties;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -82,8 +81,7 @@ public final class RawClient implements AutoCloseable {
         abort();
         RawConnection opened = new RawConnection(to, version);
         connection = Optional.of(opened);
-        opened.send(connectPacket());
-        Connack connack = opened.expect(Connack.class);
+        Connack connack = opened.connect(connectPacket());
         if (connack.reason() != ReasonCode.SUCCESS) {
             throw new ConnectRefused(clientId, connack);
         }
@@ -99,16 +97,7 @@ public final class RawClient implements AutoCloseable {
 
     private Connect connectPacket() {
         ConnectProperties properties =
-                new ConnectProperties(
-                        durable ? SESSION_EXPIRY_SECONDS : 0,
-                        ConnectProperties.DEFAULT.receiveMaximum(),
-                        ConnectProperties.DEFAULT.maximumPacketSize(),
-                        0,
-                        false,
-                        true,
-                        null,
-                        null,
-                        UserProperties.NONE);
+                ConnectProperties.expiringAfter(durable ? SESSION_EXPIRY_SECONDS : 0);
         return new Connect(version, clientId, !durable, 0, null, null, null, properties);
     }
 
@@ -122,13 +111,7 @@ public final class RawClient implements AutoCloseable {
     public void subscribe(String filter, QoS maximum) throws IOException {
         int packetId = nextPacketId();
         SubscriptionOptions options = SubscriptionOptions.of(maximum);
-        connection()
-                .send(
-                        new Subscribe(
-                                packetId,
-                                List.of(new Subscribe.Request(filter, options)),
-                                0,
-                                UserProperties.NONE));
+        connection().send(Subscribe.of(packetId, filter, options));
         while (true) {
             Packet packet =
                     connection()
@@ -193,9 +176,7 @@ public final class RawClient implements AutoCloseable {
 
     /** Ends the connection in good order. */
     public void disconnect() throws IOException {
-        connection().send(new Disconnect(ReasonCode.SUCCESS, null));
-        // The broker closes: what was sent before is then with it.
-        connection().awaitClosed();
+        connection().disconnect();
         abort();
     }
 

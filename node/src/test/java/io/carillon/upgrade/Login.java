@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.MqttVersion;
-import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.mqtt.packet.Will;
 import org.jspecify.annotations.Nullable;
 
@@ -49,17 +48,7 @@ record Login(
     }
 
     Connect packet() {
-        ConnectProperties properties =
-                new ConnectProperties(
-                        expirySeconds,
-                        ConnectProperties.DEFAULT.receiveMaximum(),
-                        ConnectProperties.DEFAULT.maximumPacketSize(),
-                        0,
-                        false,
-                        true,
-                        null,
-                        null,
-                        UserProperties.NONE);
+        ConnectProperties properties = ConnectProperties.expiringAfter(expirySeconds);
         return new Connect(
                 version,
                 clientId,

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.carillon.mqtt.packet.Connack;
-import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Pubcomp;
@@ -26,14 +25,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** One connection of a client that stops in the middle of an exchange if it is told so. */
-final class PacketClient implements AutoCloseable {
-    private final RawConnection connection;
+final class PacketClient extends RawConnection {
     private final Connack connack;
 
     PacketClient(InetSocketAddress to, Login login) throws IOException {
-        connection = new RawConnection(to, login.version());
-        connection.send(login.packet());
-        connack = connection.expect(Connack.class);
+        super(to, login.version());
+        connack = connect(login.packet());
     }
 
     ReasonCode answer() {
@@ -43,14 +40,6 @@ final class PacketClient implements AutoCloseable {
     /** Whether the broker had a session of the client. */
     boolean isResumed() {
         return connack.sessionPresent();
-    }
-
-    void send(Packet packet) throws IOException {
-        connection.send(packet);
-    }
-
-    <P extends Packet> P expect(Class<P> type) throws IOException {
-        return connection.expect(type);
     }
 
     /** Subscribes at QoS 2 to what is published from now on, and to see it as it was published. */
@@ -102,7 +91,7 @@ final class PacketClient implements AutoCloseable {
         List<Publish> messages = new ArrayList<>();
         int unreleased = 0;
         while (messages.size() < count || unreleased > 0) {
-            Optional<Packet> next = connection.receive(RawConnection.DEADLINE);
+            Optional<Packet> next = receive(DEADLINE);
             if (next.isEmpty()) {
                 return messages;
             }
@@ -126,18 +115,5 @@ final class PacketClient implements AutoCloseable {
             }
         }
         return messages;
-    }
-
-    /** Says good-bye, and waits until the broker has heard it. */
-    void disconnect() throws IOException {
-        send(new Disconnect(ReasonCode.SUCCESS, null));
-        connection.awaitClosed();
-        close();
-    }
-
-    /** Vanishes. */
-    @Override
-    public void close() {
-        connection.close();
     }
 }

@@ -13,7 +13,6 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.SubscriptionOptions;
-import io.carillon.mqtt.packet.UserProperties;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,12 +89,7 @@ public final class RetainedProbe implements BrokerConnection.Listener {
             case Connack _ -> {
                 SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_MOST_ONCE);
                 String all = Topics.retainedAll(context.run());
-                connection.send(
-                        new Subscribe(
-                                1,
-                                List.of(new Subscribe.Request(all, options)),
-                                0,
-                                UserProperties.NONE));
+                connection.send(Subscribe.of(1, all, options));
             }
             case Suback _ -> {
                 heardNanos = context.nanos();

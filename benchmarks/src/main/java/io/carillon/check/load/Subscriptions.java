@@ -98,12 +98,7 @@ final class Subscriptions {
         // Retained messages are looked at by others; 3.1.1 gets them, and marks them.
         SubscriptionOptions options =
                 new SubscriptionOptions(wanted.qos(), false, false, RetainHandling.NEVER);
-        connection.send(
-                new Subscribe(
-                        registerRequest(wanted),
-                        List.of(new Subscribe.Request(wanted.filter(), options)),
-                        0,
-                        UserProperties.NONE));
+        connection.send(Subscribe.of(registerRequest(wanted), wanted.filter(), options));
     }
 
     private void unsubscribe(BrokerConnection connection, WantedSubscription wanted) {

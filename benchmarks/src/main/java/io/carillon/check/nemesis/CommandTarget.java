@@ -1,27 +1,32 @@
 package io.carillon.check.nemesis;
 
 import io.carillon.check.nemesis.Fault.Link;
+import io.carillon.mqtt.packet.Connect;
+import io.carillon.mqtt.packet.ConnectProperties;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.net.client.BlockingClient;
 import io.carillon.testing.HarnessException;
 import io.carillon.testing.ManagedProcess;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** Applies faults to any broker that {@code --command} starts. It is node 0, and the only one. */
 public final class CommandTarget implements FaultTarget, AutoCloseable {
-    private static final int ANSWER_MILLIS = 2_000;
-    private static final int CONNACK = 0x20;
-
-    /** CONNECT of MQTT 3.1.1 with a clean session, and DISCONNECT. */
-    private static final byte[] CONNECT = {
-        0x10, 17, 0, 4, 'M', 'Q', 'T', 'T', 4, 2, 0, 60, 0, 5, 'r', 'e', 'a', 'd', 'y'
-    };
-
-    private static final byte[] DISCONNECT = {(byte) 0xE0, 0};
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Connect CONNECT =
+            new Connect(
+                    MqttVersion.V3_1_1,
+                    "ready",
+                    true,
+                    60,
+                    null,
+                    null,
+                    null,
+                    ConnectProperties.DEFAULT);
 
     private final String command;
     private final InetSocketAddress mqtt;
@@ -42,16 +47,9 @@ public final class CommandTarget implements FaultTarget, AutoCloseable {
     }
 
     private boolean ready() {
-        try (Socket socket = new Socket()) {
-            socket.setSoTimeout(ANSWER_MILLIS);
-            socket.connect(mqtt, ANSWER_MILLIS);
-            OutputStream out = socket.getOutputStream();
-            out.write(CONNECT);
-            InputStream in = socket.getInputStream();
-            byte[] answer = in.readNBytes(4);
-            boolean accepted = answer.length == 4 && answer[0] == CONNACK && answer[3] == 0;
-            out.write(DISCONNECT);
-            return accepted;
+        try (BlockingClient client =
+                new BlockingClient(new Socket(), mqtt, CONNECT.version(), TIMEOUT)) {
+            return !client.connect(CONNECT).reason().isError();
         } catch (IOException e) {
             // It is not ready: asked again until it is, or until that took too long.
             return false;

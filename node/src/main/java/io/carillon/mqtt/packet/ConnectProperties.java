@@ -26,7 +26,19 @@ public record ConnectProperties(
     public static final long NEVER_EXPIRES = 0xFFFF_FFFFL;
 
     /** What a client has that sends no properties, and every 3.x client. */
-    public static final ConnectProperties DEFAULT =
-            new ConnectProperties(
-                    0, 65_535, Integer.MAX_VALUE, 0, false, true, null, null, UserProperties.NONE);
+    public static final ConnectProperties DEFAULT = expiringAfter(0);
+
+    /** The defaults, with that Session Expiry Interval. */
+    public static ConnectProperties expiringAfter(long seconds) {
+        return new ConnectProperties(
+                seconds,
+                65_535,
+                Integer.MAX_VALUE,
+                0,
+                false,
+                true,
+                null,
+                null,
+                UserProperties.NONE);
+    }
 }

@@ -18,4 +18,10 @@ public record Subscribe(
     public Subscribe {
         requests = List.copyOf(requests);
     }
+
+    /** A request for one filter, without properties. */
+    public static Subscribe of(int packetId, String filter, SubscriptionOptions options) {
+        return new Subscribe(
+                packetId, List.of(new Request(filter, options)), 0, UserProperties.NONE);
+    }
 }
