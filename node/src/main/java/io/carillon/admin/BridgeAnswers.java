@@ -7,10 +7,10 @@ import io.carillon.api.v1.ListBridgesRequest;
 import io.carillon.api.v1.ListBridgesResponse;
 import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
-import java.util.Map;
+import io.carillon.connector.Connectors;
 
 /** Bridges to other brokers, as this node sees them. */
-public record BridgeAnswers(String node, Map<String, BridgeState> bridges) {
+public record BridgeAnswers(String node, Bridges bridges, Connectors connectors) {
 
     public void register(Handlers handlers) {
         handlers.on(ListBridgesRequest.class, _ -> list());
@@ -18,14 +18,17 @@ public record BridgeAnswers(String node, Map<String, BridgeState> bridges) {
 
     ListBridgesResponse list() {
         ListBridgesResponse.Builder all = ListBridgesResponse.newBuilder();
-        bridges.forEach((name, state) -> all.addBridges(describe(name, state)));
+        bridges.states().forEach((name, state) -> all.addBridges(describe(name, state)));
         return all.build();
     }
 
     private Bridge describe(String name, BridgeState state) {
         BridgeState.Status standing = state.standing();
         Bridge.Builder bridge =
-                Bridge.newBuilder().setName(name).setClientId(Bridges.sessionId(name));
+                Bridge.newBuilder()
+                        .setName(name)
+                        .setClientId(Bridges.sessionId(name))
+                        .setPaused(connectors.isPaused(name));
         if (!standing.here()) {
             return bridge.build();
         }

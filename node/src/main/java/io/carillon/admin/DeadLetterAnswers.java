@@ -21,15 +21,15 @@ import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.sink.SinkStatus;
+import io.carillon.sink.Sinks;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The dead letters of the sink queues that this node leads. Calls block. */
-record DeadLetterAnswers(SinkQueues queues, Map<String, SinkStatus> statuses) {
+record DeadLetterAnswers(SinkQueues queues, Sinks sinks) {
     /** Less than other nodes wait for this one. */
     private static final long SKIP_MILLIS = 3_500;
 
@@ -78,7 +78,7 @@ record DeadLetterAnswers(SinkQueues queues, Map<String, SinkStatus> statuses) {
     SkipSinkMessagesResponse skip(SkipSinkMessagesRequest request) throws Refused {
         SinkQueueInfo info = describe(request.getQueue());
         SinkSession queue = info.session();
-        SinkStatus status = statuses.get(queue.sink());
+        SinkStatus status = sinks.statuses().get(queue.sink());
         if (status == null) {
             throw new Refused(
                     Code.FAILED_PRECONDITION,

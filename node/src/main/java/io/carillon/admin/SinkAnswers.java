@@ -17,6 +17,8 @@ import io.carillon.api.v1.TestSinkRequest;
 import io.carillon.api.v1.TestSinkResponse;
 import io.carillon.config.sink.PostgresConfig;
 import io.carillon.config.sink.SinkConfig;
+import io.carillon.connector.Definition;
+import io.carillon.connector.Definitions;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
@@ -26,20 +28,20 @@ import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.sink.SinkStatus;
 import io.carillon.sink.SinkTargets;
+import io.carillon.sink.Sinks;
 import io.carillon.sink.api.RecordRefused;
 import io.carillon.sink.postgres.PostgresTables;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** Sinks, as this node sees them. */
 public record SinkAnswers(
         String node,
-        Map<String, SinkConfig> configs,
-        Map<String, SinkStatus> statuses,
+        Definitions<SinkConfig> definitions,
+        Sinks sinks,
         SinkQueues queues,
         InstantSource clock) {
 
@@ -49,12 +51,12 @@ public record SinkAnswers(
         handlers.on(ResumeSinkRequest.class, r -> pause(r.getName(), false));
         handlers.on(TestSinkRequest.class, this::test);
         handlers.on(GetSinkSchemaRequest.class, r -> schema(r.getName()));
-        new DeadLetterAnswers(queues, statuses).register(handlers);
+        new DeadLetterAnswers(queues, sinks).register(handlers);
     }
 
     ListSinksResponse list() throws Refused {
         Map<String, Sink.Builder> all = new TreeMap<>();
-        configs.forEach((name, config) -> all.put(name, describe(config)));
+        definitions.configs().forEach(config -> all.put(config.name(), describe(config)));
         for (SinkQueueInfo queue : Await.answer(queues.describe())) {
             all.computeIfAbsent(
                             queue.session().sink(),
@@ -67,7 +69,7 @@ public record SinkAnswers(
     }
 
     private Sink.Builder describe(SinkConfig config) {
-        SinkStatus status = Objects.requireNonNull(statuses.get(config.name()));
+        SinkStatus status = sinks.status(config.name());
         return Sink.newBuilder()
                 .setName(config.name())
                 .setKind(config.target().kind())
@@ -96,14 +98,14 @@ public record SinkAnswers(
         if (info.oldestMillis() > 0) {
             queue.setOldest(AdminViews.time(info.oldestMillis()));
         }
-        SinkStatus status = statuses.get(session.sink());
-        if (status == null) {
+        if (!definitions.all().containsKey(session.sink())) {
             return queue.setState(Sink.State.NOT_CONFIGURED)
                     .setProblem(
                             "node %s has no such sink; configure it, or: carillonctl session delete '%s'"
                                     .formatted(node, session.clientId()));
         }
-        status.condition(session.index())
+        sinks.status(session.sink())
+                .condition(session.index())
                 .ifPresent(
                         now ->
                                 queue.setState(
@@ -122,7 +124,12 @@ public record SinkAnswers(
     }
 
     TestSinkResponse test(TestSinkRequest request) throws Refused {
-        SinkConfig config = config(request.getName());
+        return test(config(request.getName()), request, clock);
+    }
+
+    /** Writes one message to the target, bypassing the queue. Blocks. */
+    public static TestSinkResponse test(
+            SinkConfig config, TestSinkRequest request, InstantSource clock) throws Refused {
         long began = System.nanoTime();
         try {
             Message message =
@@ -155,12 +162,17 @@ public record SinkAnswers(
     }
 
     private SinkConfig config(String name) throws Refused {
-        SinkConfig config = configs.get(name);
-        if (config == null) {
+        Definition<SinkConfig> sink = definitions.all().get(name);
+        if (sink == null) {
             throw new Refused(
                     Code.NOT_FOUND,
-                    "node " + node + " has no sink " + name + "; it has " + configs.keySet());
+                    "node "
+                            + node
+                            + " has no sink "
+                            + name
+                            + "; it has "
+                            + definitions.all().keySet());
         }
-        return config;
+        return sink.config();
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,12 +44,15 @@ final class Bridge implements Link.User {
     private final BackOff backOff;
     private final Topic stateTopic;
     private final BridgeState state;
+    private final BooleanSupplier isCurrent;
+    private final CompletableFuture<Void> applied = new CompletableFuture<>();
     private @Nullable Future<?> looks;
     private @Nullable Future<?> retry;
     private @Nullable Link link;
     private @Nullable String lastCause;
     private boolean looking;
     private boolean here;
+    private boolean paused;
     private boolean enrolled;
     private boolean asBridge = true;
     private boolean knownAsBridge;
@@ -62,7 +66,13 @@ final class Bridge implements Link.User {
 
     private long upSinceNanos;
 
-    Bridge(Setup setup, BridgeDirection out, BridgeDirection in, BridgeState state) {
+    Bridge(
+            Setup setup,
+            BridgeDirection out,
+            BridgeDirection in,
+            BridgeState state,
+            BooleanSupplier isCurrent) {
+        this.isCurrent = isCurrent;
         this.setup = setup;
         this.out = out;
         this.in = in;
@@ -72,11 +82,38 @@ final class Bridge implements Link.User {
     }
 
     /** Begins to look whether the bridge is to run here. */
-    void start() {
+    void start(boolean isPaused) {
+        paused = isPaused;
         looks = setup.loop().scheduleAtFixedRate(this::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Ends it for good. */
+    /** Completes once its queue is subscribed, or another node is found to run it. */
+    @AnyThread
+    CompletableFuture<Void> applied() {
+        return applied;
+    }
+
+    /** A paused bridge keeps its queue subscribed, but has no connection. */
+    void setPaused(boolean isPaused) {
+        boolean changed = paused != isPaused;
+        paused = isPaused;
+        if (changed && here) {
+            leave();
+            backOff.reset();
+            takeOver();
+        }
+    }
+
+    /** Stops it and clears its retained state. */
+    void delete() {
+        boolean wasHere = here;
+        stop();
+        if (wasHere) {
+            tell("");
+        }
+    }
+
+    /** Stops it permanently. */
     void stop() {
         if (looks != null) {
             looks.cancel(false);
@@ -101,19 +138,28 @@ final class Bridge implements Link.User {
     }
 
     private void decided(boolean led) {
+        if (!led) {
+            applied.complete(null);
+        }
         if (looks == null || looks.isCancelled() || led == here) {
             return;
         }
         if (led) {
-            here = true;
-            state.apart("", "", setup.clock().millis());
-            tell("0");
-            enrol();
+            if (isCurrent.getAsBoolean()) {
+                takeOver();
+            }
         } else {
             // The node that leads now tells how it stands.
             LOG.info("bridge {}: another node runs it from now on", setup.name());
             leave();
         }
+    }
+
+    private void takeOver() {
+        here = true;
+        state.apart("", "", setup.clock().millis());
+        tell("0");
+        enrol();
     }
 
     private void leave() {
@@ -178,6 +224,10 @@ final class Bridge implements Link.User {
 
     /** Files and names are looked up by a thread of their own: both may block. */
     private void approach() {
+        applied.complete(null);
+        if (paused) {
+            return;
+        }
         int current = ++attempt;
         List<BindAddress> remotes = setup.config().remote().addresses();
         BindAddress remote = remotes.get(nextRemote++ % remotes.size());

@@ -5,68 +5,81 @@ import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
 import io.carillon.config.bridge.BridgeConfig;
+import io.carillon.connector.Connectors;
+import io.carillon.connector.Definition;
+import io.carillon.connector.Definitions;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
+import java.io.IOException;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** All bridges of the configuration. */
+/** Keeps a {@link Bridge} for each definition. */
 @AnyThread
 public final class Bridges implements AutoCloseable {
     private static final int STOP_SECONDS_MAX = 5;
     private static final String SESSIONS = "$bridge/";
 
-    private record Running(Bridge bridge, EventLoop loop) {}
+    private record Running(Bridge bridge, EventLoop loop, long revision) {}
 
-    private final List<Running> running = new ArrayList<>();
-    private final Map<String, BridgeState> states;
+    private final Connectors connectors;
+    private final BridgeHost home;
+    private final List<EventLoop> loops;
+    private final Class<? extends Channel> transport;
+    private final DecoderLimits limits;
+    private final InstantSource clock;
+    private final Map<String, Running> running = new HashMap<>();
+    private final Map<String, BridgeState> states = new ConcurrentHashMap<>();
+    private int nextLoop;
+    private boolean closed;
 
-    private Bridges(Map<String, BridgeState> states) {
-        this.states = states;
+    /**
+     * Starts nothing yet.
+     *
+     * @param transport the channel type of these loops
+     * @param limits of packets and topics at this broker
+     */
+    public Bridges(
+            Connectors connectors,
+            BridgeHost home,
+            List<EventLoop> loops,
+            Class<? extends Channel> transport,
+            DecoderLimits limits,
+            InstantSource clock) {
+        this.connectors = connectors;
+        this.home = home;
+        this.loops = loops;
+        this.transport = transport;
+        this.limits = limits;
+        this.clock = clock;
     }
 
-    /** The client id of a bridge at this broker; no client of the network may have it. */
+    /** The client ID of a bridge at this broker; no network client may use it. */
     public static String sessionId(String name) {
         return SESSIONS + name;
     }
 
-    /** Whether that client id is a bridge's. */
     public static boolean isSession(String clientId) {
         return clientId.startsWith(SESSIONS);
     }
 
-    /** The states of bridges that are not started yet, by name. */
-    public static Map<String, BridgeState> states(Collection<BridgeConfig> configs) {
-        Map<String, BridgeState> states = new LinkedHashMap<>();
-        configs.forEach(config -> states.put(config.name(), new BridgeState()));
-        return states;
-    }
-
-    /**
-     * Lets in bridges by their client ids; they then may do everything, as what they pass is
-     * configured. For connections within the process only, as it asks for no proof.
-     */
-    public static Access access(Collection<BridgeConfig> configs) {
-        Set<String> sessions =
-                configs.stream()
-                        .map(config -> sessionId(config.name()))
-                        .collect(Collectors.toUnmodifiableSet());
+    /** Accepts defined bridges without credentials or ACL, so only for in-process connections. */
+    public static Access access(Definitions<BridgeConfig> defined) {
         return new Access(
                 (login, answer) ->
                         answer.accept(
-                                sessions.contains(login.clientId())
+                                defined.all().keySet().stream()
+                                                .map(Bridges::sessionId)
+                                                .anyMatch(login.clientId()::equals)
                                         ? new AuthResult.Accepted(
                                                 Identity.of(login.clientId(), login))
                                         : new AuthResult.Refused(
@@ -76,78 +89,112 @@ public final class Bridges implements AutoCloseable {
                 Authorizer.ALLOW_ALL);
     }
 
+    public Bridges start() {
+        connectors.bridges().listen(this::reconcile);
+        connectors.store().watch(Connectors.PAUSED_BRIDGES, _ -> reconcile());
+        reconcile();
+        return this;
+    }
+
+    /** The state of each defined bridge, by name. */
+    public Map<String, BridgeState> states() {
+        return connectors.bridges().all().keySet().stream()
+                .collect(Collectors.toMap(name -> name, this::state));
+    }
+
+    private BridgeState state(String name) {
+        return states.computeIfAbsent(name, _ -> new BridgeState());
+    }
+
+    /** Completes once the bridge's current definition is in effect on this node. */
+    public synchronized CompletableFuture<Void> applied(String name) {
+        Running current = running.get(name);
+        return current == null
+                ? CompletableFuture.completedFuture(null)
+                : current.bridge().applied().thenRunAsync(() -> {}, current.loop());
+    }
+
     /**
-     * Starts all of them, spread over the event loops.
+     * Connects to the first remote broker that accepts. Blocks.
      *
-     * @param states those of {@link #states}
-     * @param transport of connections on these loops
-     * @param limits of packets and topics at this broker
+     * @return the outcome, for operators
      */
-    public static Bridges start(
-            Collection<BridgeConfig> configs,
-            Map<String, BridgeState> states,
-            BridgeHost home,
-            List<EventLoop> loops,
-            Class<? extends Channel> transport,
-            DecoderLimits limits,
-            InstantSource clock) {
-        Bridges bridges = new Bridges(states);
-        int next = 0;
-        for (BridgeConfig config : configs) {
-            EventLoop loop = loops.get(next++ % loops.size());
-            TopicMappings out = TopicMappings.out(config.topics());
-            TopicMappings in = TopicMappings.inbound(config.topics());
-            Setup setup =
-                    new Setup(
-                            config,
-                            sessionId(config.name()),
-                            out,
-                            in,
-                            home,
-                            loop,
-                            transport,
-                            limits.packetBytesMax(),
-                            clock);
-            bridges.start(setup, limits);
+    public String test(BridgeConfig config) throws IOException {
+        return BridgeProbe.run(setup(config, loops.getFirst()));
+    }
+
+    private synchronized void reconcile() {
+        if (closed) {
+            return;
         }
-        return bridges;
+        Map<String, Definition<BridgeConfig>> defined = connectors.bridges().all();
+        running.forEach(
+                (name, each) -> {
+                    if (!defined.containsKey(name)) {
+                        each.loop().execute(each.bridge()::delete);
+                    }
+                });
+        running.keySet().retainAll(defined.keySet());
+        states.keySet().retainAll(defined.keySet());
+        defined.values().forEach(this::update);
     }
 
-    private void start(Setup setup, DecoderLimits limits) {
-        BridgeState own = Objects.requireNonNull(states.get(setup.name()));
+    private void update(Definition<BridgeConfig> definition) {
+        Running before = running.get(definition.name());
+        boolean paused = connectors.isPaused(definition.name());
+        // The same loop, so that the old bridge stops before its successor starts.
+        EventLoop loop = before == null ? loops.get(nextLoop++ % loops.size()) : before.loop();
+        if (before != null && before.revision() == definition.revision()) {
+            loop.execute(() -> before.bridge().setPaused(paused));
+            return;
+        }
+        if (before != null) {
+            loop.execute(before.bridge()::stop);
+        }
+        Bridge bridge = create(definition, setup(definition.config(), loop));
+        running.put(definition.name(), new Running(bridge, loop, definition.revision()));
+        loop.execute(() -> bridge.start(paused));
+    }
+
+    private Setup setup(BridgeConfig config, EventLoop loop) {
+        return new Setup(
+                config,
+                sessionId(config.name()),
+                TopicMappings.out(config.topics()),
+                TopicMappings.inbound(config.topics()),
+                home,
+                loop,
+                transport,
+                limits.packetBytesMax(),
+                clock);
+    }
+
+    private Bridge create(Definition<BridgeConfig> definition, Setup setup) {
+        BridgeState state = state(setup.name());
         LoopMark mark = LoopMark.of(setup.config().remote().clientId());
-        BridgeDirection out =
-                new BridgeDirection(
-                        setup.name(),
-                        new TopicMap(setup.out().rules(), Integer.MAX_VALUE, 65_535),
-                        mark,
-                        own.out(),
-                        setup.clock());
-        BridgeDirection in =
-                new BridgeDirection(
-                        setup.name(),
-                        new TopicMap(
-                                setup.in().rules(),
-                                limits.topicLevelsMax(),
-                                limits.topicBytesMax()),
-                        mark,
-                        own.in(),
-                        setup.clock());
-        Bridge bridge = new Bridge(setup, out, in, own);
-        running.add(new Running(bridge, setup.loop()));
-        setup.loop().execute(bridge::start);
+        TopicMap out = new TopicMap(setup.out().rules(), Integer.MAX_VALUE, 65_535);
+        TopicMap in =
+                new TopicMap(setup.in().rules(), limits.topicLevelsMax(), limits.topicBytesMax());
+        return new Bridge(
+                setup,
+                new BridgeDirection(setup.name(), out, mark, state.out(), clock),
+                new BridgeDirection(setup.name(), in, mark, state.in(), clock),
+                state,
+                () -> connectors.bridges().isCurrent(definition));
     }
 
-    /** Says goodbye to all other brokers. Blocks, for a few seconds at most. */
+    /** Disconnects from all remote brokers. Blocks for a few seconds at most. */
     @Override
     public void close() {
-        CompletableFuture<?>[] stops =
-                running.stream()
+        // The event loops stop next, which closes any remaining connection.
+        stopAll().completeOnTimeout(null, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
+    }
+
+    private synchronized CompletableFuture<Void> stopAll() {
+        closed = true;
+        return CompletableFuture.allOf(
+                running.values().stream()
                         .map(each -> CompletableFuture.runAsync(each.bridge()::stop, each.loop()))
-                        .toArray(CompletableFuture[]::new);
-        // The event loops end next, and all connections with them.
-        CompletableFuture.allOf(stops)
-                .completeOnTimeout(null, STOP_SECONDS_MAX, TimeUnit.SECONDS)
-                .join();
+                        .toArray(CompletableFuture[]::new));
     }
 }

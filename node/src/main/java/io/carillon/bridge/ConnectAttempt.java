@@ -1,5 +1,7 @@
 package io.carillon.bridge;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.config.bridge.BridgeRemoteConfig;
 import io.carillon.config.remote.RemoteTlsConfig;
 import io.carillon.config.schema.BindAddress;
@@ -42,7 +44,10 @@ record ConnectAttempt(
             throw new IOException("the host " + remote.host() + " has no address");
         }
         Optional<Path> file = config.passwordFile();
-        byte[] password = file.isPresent() ? RemoteFiles.secret(file.get()) : null;
+        byte[] password =
+                file.isPresent()
+                        ? RemoteFiles.secret(file.get())
+                        : config.password().map(text -> text.getBytes(UTF_8)).orElse(null);
         return new ConnectAttempt(
                 remote,
                 address,

@@ -1,8 +1,6 @@
 package io.carillon.config;
 
 import io.carillon.config.node.LogConfig;
-import io.carillon.config.schema.InvalidValue;
-import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Mapping;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Problems;
@@ -68,7 +66,8 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         Values values = new Values();
         // Each source wins over those before it.
         List<Setting> file = YamlSource.read(fileName, fileText, problems);
-        put(Mapping.gather(file, CarillonConfig.KEYS, problems), values, problems);
+        CarillonConfig.KEYS.put(
+                Mapping.gather(file, CarillonConfig.KEYS, problems), values, problems);
         putAllButFile(sets, values, problems);
         Fallbacks.fill(values, hostName, memory);
         CarillonConfig config = CarillonConfig.from(values, memory, problems);
@@ -94,8 +93,8 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
 
     private void putAllButFile(List<String> sets, Values values, Problems problems) {
         EnvironmentSource variables = new EnvironmentSource(CarillonConfig.KEYS);
-        put(variables.read(environment, problems), values, problems);
-        put(SetSource.read(sets, problems), values, problems);
+        CarillonConfig.KEYS.put(variables.read(environment, problems), values, problems);
+        CarillonConfig.KEYS.put(SetSource.read(sets, problems), values, problems);
     }
 
     private static String processHostName() {
@@ -104,39 +103,6 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
         } catch (UnknownHostException e) {
             // A host that doesn't know its name: the node's fallback name serves.
             return "";
-        }
-    }
-
-    private static void put(List<Setting> settings, Values values, Problems problems) {
-        for (Setting setting : settings) {
-            if (check(setting, problems)) {
-                values.put(setting);
-            }
-        }
-    }
-
-    /** True if the setting is to be taken. */
-    private static boolean check(Setting setting, Problems problems) {
-        String path = setting.path();
-        Optional<Key<?>> key = CarillonConfig.KEYS.find(path);
-        String text = setting.text();
-        if (key.isEmpty()) {
-            if (text != null || !CarillonConfig.KEYS.isPart(path)) {
-                problems.add(setting.origin(), () -> CarillonConfig.KEYS.explainUnknown(path));
-            }
-            return false;
-        }
-        if (text == null) {
-            problems.add(setting.origin(), path + " has no value; give it one or remove it");
-            return false;
-        }
-        try {
-            key.get().type().parse(text);
-            return true;
-        } catch (InvalidValue e) {
-            String cause = key.get().secret() ? "the value is not valid" : e.getMessage();
-            problems.add(setting.origin(), path + ": " + cause);
-            return false;
         }
     }
 

@@ -24,6 +24,11 @@ public final class EffectiveConfig {
         return config;
     }
 
+    /** The settings as they were given, including secrets. */
+    public Values values() {
+        return values;
+    }
+
     /**
      * All keys with the values in force as YAML, with the origin of each that is not a default.
      * Secrets are masked; apart from them, the text is a configuration file that gives the same.

@@ -10,6 +10,8 @@ import io.carillon.admin.NodeControl;
 import io.carillon.admin.NodeFacts;
 import io.carillon.admin.SinkAnswers;
 import io.carillon.admin.client.ClientHandlers;
+import io.carillon.admin.connector.ConnectorService;
+import io.carillon.admin.connector.ConnectorSteps;
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
 import io.carillon.admin.importer.ImportAnswers;
@@ -17,6 +19,8 @@ import io.carillon.admin.message.Feeds;
 import io.carillon.admin.message.MessageHandlers;
 import io.carillon.admin.message.Publishing;
 import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.token.StoredTokens;
+import io.carillon.admin.token.TokenService;
 import io.carillon.admin.trace.Traces;
 import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
@@ -33,7 +37,7 @@ import io.carillon.api.v1.GetClientLimitsRequest;
 import io.carillon.api.v1.GetHistoryRequest;
 import io.carillon.api.v1.Listener;
 import io.carillon.api.v1.ReloadedListener;
-import io.carillon.bridge.BridgeState;
+import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.Version;
@@ -55,7 +59,7 @@ import io.carillon.peers.route.PeerNode;
 import io.carillon.pem.PemException;
 import io.carillon.shard.Shards;
 import io.carillon.shard.SinkQueues;
-import io.carillon.sink.SinkStatus;
+import io.carillon.sink.Sinks;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.Subscriber;
 import io.carillon.watch.Reloadable;
@@ -65,7 +69,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -85,8 +88,8 @@ record AdminApi(
         BrokerMetrics metrics,
         AdminCounts counts,
         LongAdder refusals,
-        Map<String, BridgeState> bridges,
-        Map<String, SinkStatus> sinks,
+        Bridges bridges,
+        Sinks sinks,
         NodeCertificates certificates,
         Supplier<@Nullable Listeners> listeners) {
 
@@ -149,7 +152,10 @@ record AdminApi(
         AdminConfig admin = config().admin();
         try {
             return AdminServer.start(
-                    AdminSetup.grpc(config(), core.access().passwords()),
+                    AdminSetup.grpc(
+                            config(),
+                            core.access().passwords(),
+                            new StoredTokens(core.metadata(), core.time())),
                     control,
                     services(new NodeFanOut(control)),
                     counts,
@@ -190,8 +196,10 @@ record AdminApi(
     }
 
     /** The gRPC services that are implemented in this module. */
-    private List<BindableService> services(@SuppressWarnings("unused") NodeFanOut nodes) {
+    private List<BindableService> services(NodeFanOut nodes) {
         List<BindableService> services = new ArrayList<>();
+        services.add(new ConnectorService(core.connectors(), bridges, nodes, core.time()));
+        services.add(new TokenService(core.metadata(), core.time()));
         return services;
     }
 
@@ -238,8 +246,15 @@ record AdminApi(
                         config.listeners().keySet())
                 .register(handlers);
 
-        new BridgeAnswers(name(), bridges).register(handlers);
-        new SinkAnswers(name(), config.sinks(), sinks, new SinkQueues(shards), core.time())
+        new BridgeAnswers(name(), bridges, core.connectors()).register(handlers);
+        new ConnectorSteps(core.connectors(), sinks, bridges, new SinkQueues(shards))
+                .register(handlers);
+        new SinkAnswers(
+                        name(),
+                        core.connectors().sinks(),
+                        sinks,
+                        new SinkQueues(shards),
+                        core.time())
                 .register(handlers);
 
         new BanAnswers(core.bans(), core.time()).register(handlers);

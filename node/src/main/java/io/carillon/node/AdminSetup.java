@@ -3,6 +3,7 @@ package io.carillon.node;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.access.AdminUsers;
+import io.carillon.api.access.ApiTokens;
 import io.carillon.api.access.Role;
 import io.carillon.api.access.TrustedProxies;
 import io.carillon.api.http.HttpSettings;
@@ -29,12 +30,14 @@ final class AdminSetup {
 
     private AdminSetup() {}
 
-    static AdminSettings grpc(CarillonConfig config, Optional<PasswordLogins> passwords) {
+    static AdminSettings grpc(
+            CarillonConfig config, Optional<PasswordLogins> passwords, ApiTokens apiTokens) {
         AdminConfig admin = config.admin();
         return new AdminSettings(
                 admin.bind().toSocketAddress(),
                 config.dataDir(),
                 admin.tokens(),
+                apiTokens,
                 admin.tls()
                         .map(
                                 tls ->

@@ -32,15 +32,23 @@ record BridgeHostAdapter(
                     ListenerInfo.Transport.IN_PROCESS,
                     ListenerInfo.ClientCertificates.NONE);
 
-    static BridgeHostAdapter of(CarillonConfig config, ConnectionFactory connections, Core core) {
-        return new BridgeHostAdapter(
-                connections.ofOwn(
-                        Limits.bridges(config),
-                        Limits.bridgedPackets(config),
-                        Bridges.access(config.bridges().values())),
-                core.shards(),
-                core.trie(),
-                core.messages());
+    static Bridges bridges(CarillonConfig config, ConnectionFactory connections, Core core) {
+        BridgeHost host =
+                new BridgeHostAdapter(
+                        connections.ofOwn(
+                                Limits.bridges(config),
+                                Limits.bridgedPackets(config),
+                                Bridges.access(core.connectors().bridges())),
+                        core.shards(),
+                        core.trie(),
+                        core.messages());
+        return new Bridges(
+                core.connectors(),
+                host,
+                core.ioLoops().all(),
+                core.ioLoops().clientChannel(),
+                Limits.packets(config),
+                core.time());
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.carillon.node;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;
-import io.carillon.bridge.BridgeState;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
@@ -45,7 +44,7 @@ import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.SysPublisher;
 import io.carillon.node.telemetry.Telemetry;
-import io.carillon.sink.SinkStatus;
+import io.carillon.sink.Sinks;
 import io.carillon.storage.Store;
 import io.carillon.storage.rocks.RocksStore;
 import java.net.InetSocketAddress;
@@ -136,7 +135,7 @@ public final class Broker implements AutoCloseable {
     private Listeners wire(Store store, LongSupplier logLinesLost)
             throws ListenException, StartException {
         ListenCounts listenCounts = new ListenCounts();
-        Core core = Core.start(config, store, parts, listenCounts.refusals());
+        Core core = Core.start(effective, store, parts, listenCounts.refusals());
         stored = core.stored();
         Deployment deployment = core.deployment();
         IoLoops ioLoops = core.ioLoops();
@@ -158,9 +157,8 @@ public final class Broker implements AutoCloseable {
                         flapping);
 
         // What the node tells about itself.
-        Map<String, BridgeState> bridges = Bridges.states(config.bridges().values());
-        Map<String, SinkStatus> sinks =
-                config.sinks().isEmpty() ? Map.of() : SinkStatus.of(config.sinks().keySet());
+        Bridges bridges = BridgeHostAdapter.bridges(config, connections, core);
+        Sinks sinks = SinkHostAdapter.sinks(config, core);
         SnCounts sensorCounts = new SnCounts();
         AdminCounts adminCounts = new AdminCounts();
         LoopWatch loops =
@@ -216,8 +214,8 @@ public final class Broker implements AutoCloseable {
                                     deployment::logStats,
                                     loops::delays))
                     .show(List.of(LoginMetrics.table(core.access().logins())))
-                    .show(List.of(BridgeMetrics.table(bridges)))
-                    .show(sinks.isEmpty() ? List.of() : List.of(SinkMetrics.table(sinks)))
+                    .show(List.of(BridgeMetrics.table(bridges::states)))
+                    .show(List.of(SinkMetrics.table(sinks::statuses)))
                     .show(deployment.tables());
         }
         NodeCertificates certificates = watchCertificates(core);
@@ -242,10 +240,7 @@ public final class Broker implements AutoCloseable {
             parts.add("$SYS", sys.start(metrics, core.router(), ioLoops.group(), intervalMillis));
         }
 
-        Supplier<CompletableFuture<Void>> sinksReady =
-                sinks.isEmpty()
-                        ? () -> CompletableFuture.completedFuture(null)
-                        : SinkHostAdapter.start(config, core, sinks, parts);
+        Supplier<CompletableFuture<Void>> sinksReady = SinkHostAdapter.start(sinks, core, parts);
         if (!config.get(ClusterKeys.ENABLED)) { // alone it serves as soon as it listens
             sinksReady.get().join();
         }
@@ -291,18 +286,7 @@ public final class Broker implements AutoCloseable {
         parts.add(
                 "readiness",
                 new ShutdownDelay(core.readiness(), config.get(NodeKeys.SHUTDOWN_DELAY)));
-        if (!config.bridges().isEmpty()) {
-            parts.add(
-                    "bridges",
-                    Bridges.start(
-                            config.bridges().values(),
-                            bridges,
-                            BridgeHostAdapter.of(config, connections, core),
-                            ioLoops.all(),
-                            ioLoops.clientChannel(),
-                            Limits.packets(config),
-                            core.time()));
-        }
+        parts.add("bridges", bridges.start());
         core.bans().listen(ban -> expel(ban, connections.admin()));
         core.access().passwordFiles().forEach(file -> file.listen(connections::review));
         deployment.share(core.bans());
@@ -324,7 +308,7 @@ public final class Broker implements AutoCloseable {
                     List.of(tls.certificate(), tls.privateKey(), tls.authority()),
                     core.deployment()::reloadCertificates);
         }
-        new OutboundCertificates(all).watch(config);
+        new OutboundCertificates(all).watch(config, core.connectors());
         return all;
     }
 

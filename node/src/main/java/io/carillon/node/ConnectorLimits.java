@@ -6,22 +6,46 @@ import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.QueuePolicy;
 import io.carillon.config.sink.SinkConfig;
+import io.carillon.connector.Connectors;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.Shards;
+import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.SinkSession;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The queue limits of sinks and bridges. */
+/** Keeps the queue limits of sinks and bridges in step with their definitions. */
 final class ConnectorLimits {
-    private ConnectorLimits() {}
+    private final CarillonConfig config;
+    private final Connectors connectors;
+    private final InternalQueues queues = new InternalQueues();
 
-    /** By client ID. */
-    static Map<String, QueueLimits> of(
-            CarillonConfig config, Collection<SinkConfig> sinks, Collection<BridgeConfig> bridges) {
+    ConnectorLimits(CarillonConfig config, Connectors connectors) {
+        this.config = config;
+        this.connectors = connectors;
+        queues.update(byClientId(), false);
+    }
+
+    InternalQueues queues() {
+        return queues;
+    }
+
+    /** Applies later changes to the queues that are open. */
+    void follow(Shards shards) {
+        connectors.listen(() -> update(shards));
+        var _ = connectors.store().caughtUp().thenRun(() -> update(shards));
+    }
+
+    private synchronized void update(Shards shards) {
+        boolean complete = connectors.store().caughtUp().isDone();
+        queues.update(byClientId(), complete).forEach(new SinkQueues(shards)::refreshLimits);
+    }
+
+    private Map<String, QueueLimits> byClientId() {
         Map<String, QueueLimits> queues = new HashMap<>();
         boolean dropOldest = config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST;
-        for (BridgeConfig bridge : bridges) {
+        for (BridgeConfig bridge : connectors.bridges().configs()) {
             queues.put(
                     Bridges.sessionId(bridge.name()),
                     new QueueLimits(
@@ -30,7 +54,7 @@ final class ConnectorLimits {
                             dropOldest,
                             BridgeConfig.INFLIGHT_MAX));
         }
-        for (SinkConfig sink : sinks) {
+        for (SinkConfig sink : connectors.sinks().configs()) {
             QueueLimits limits =
                     new QueueLimits(sink.queueMessagesMax(), sink.queueBytesMax(), false, 1);
             // An existing sink keeps its queues if parallel is lowered.

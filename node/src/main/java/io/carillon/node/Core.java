@@ -6,10 +6,12 @@ import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.EffectiveConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.StorageKeys;
+import io.carillon.connector.Connectors;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.PoisonTopics;
 import io.carillon.delivery.Router;
@@ -29,7 +31,6 @@ import io.carillon.node.deployment.StartException;
 import io.carillon.node.guard.DiskGuard;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
-import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
@@ -69,6 +70,7 @@ record Core(
         IoLoops ioLoops,
         EventLoopDeliveries deliveryLoops,
         ReplicatedMetadata metadata,
+        Connectors connectors,
         Bans bans,
         ClientAccess access,
         TopicTrie trie,
@@ -90,8 +92,10 @@ record Core(
      * @param parts gets what has to be closed
      * @param refusals counts connections between nodes that were closed since there were too many
      */
-    static Core start(CarillonConfig config, Store store, ShutdownStack parts, LongAdder refusals)
+    static Core start(
+            EffectiveConfig effective, Store store, ShutdownStack parts, LongAdder refusals)
             throws StartException, ListenException {
+        CarillonConfig config = effective.config();
         // What is durable.
         boolean onDisk = store instanceof RocksStore;
         if (onDisk) {
@@ -103,6 +107,8 @@ record Core(
         LastKnownTime lastKnown =
                 onDisk ? parts.add("time", LastKnownTime.read(config.dataDir(), time)) : null;
         ReplicatedMetadata metadata = MetadataSetup.open(config, store, parts);
+        Connectors connectors = Connectors.open(effective, metadata);
+        ConnectorLimits connectorLimits = new ConnectorLimits(config, connectors);
         Bans bans = Bans.open(store, NodeRecord.SPACE, time);
         int cores = Runtime.getRuntime().availableProcessors();
         ShardLoops shardLoops =
@@ -145,13 +151,7 @@ record Core(
                         access.rights(),
                         time,
                         Limits.shards(
-                                config,
-                                deployment.reattachMillis(),
-                                InternalQueues.of(
-                                        ConnectorLimits.of(
-                                                config,
-                                                config.sinks().values(),
-                                                config.bridges().values()))),
+                                config, deployment.reattachMillis(), connectorLimits.queues()),
                         shardMetrics);
         all.set(shards);
         List<? extends DeliveryLoop> eventLoopDeliveries =
@@ -161,6 +161,7 @@ record Core(
         Router router = new Router(trie, eventLoopDeliveries, shardDelivery);
         publisher.set(deployment.shardRouter(router));
         deployment.open(shards);
+        connectorLimits.follow(shards);
         if (lastKnown != null) {
             lastKnown.keepFrom(deployment.serving());
         }
@@ -189,6 +190,7 @@ record Core(
                 ioLoops,
                 deliveryLoops,
                 metadata,
+                connectors,
                 bans,
                 access,
                 trie,

@@ -17,12 +17,15 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
+import io.carillon.shard.state.SinkStates;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** The queues of sinks in a shard, while this node leads it. On the shard's loop. */
 final class LeaderSinks {
@@ -75,13 +78,19 @@ final class LeaderSinks {
         Client known = shard.clients().get(wanted.clientId());
         SinkQueue stored = known == null ? null : known.sink();
         if (known != null && stored == null) {
+            if (SinkStates.isUnreadable(known)) {
+                throw new ShardStopped(
+                        "the state of "
+                                + known.id
+                                + " is unreadable; restore a backup or delete that session");
+            }
             attachments.end(known, "the client id is a sink's");
         }
         SinkSession now =
                 stored == null
                         ? wanted
                         : stored.session.with(wanted.holdsBack(), stored.session.paused());
-        Client client = sessions.save(now);
+        Client client = sessions.save(wanted.inStore() ? now.migrated() : now);
         DurableSession session = client.requireSubscriber().session();
         if (subscriptions.stream()
                 .anyMatch(each -> !session.subscriptions().containsKey(each.filter().text()))) {
@@ -100,6 +109,27 @@ final class LeaderSinks {
         commands.packets(client, session, List.of(new Unsubscribe(1, stale, UserProperties.NONE)));
         shard.routeAnnouncer()
                 .await(shard.number(), () -> shard.later(() -> whenDurable(shard, now, done)));
+    }
+
+    /** Deletes the queue of a sink or bridge and its dead letters in one record. */
+    void delete(
+            List<String> clientIds, BooleanSupplier stillWanted, CompletableFuture<Boolean> done) {
+        shard.journal().requireRoom();
+        boolean wanted = stillWanted.getAsBoolean();
+        for (String clientId : clientIds) {
+            Client client = shard.clients().get(clientId);
+            if (wanted && client != null) {
+                attachments.end(client, "its sink or bridge was deleted");
+            }
+        }
+        whenDurable(shard, wanted, done);
+    }
+
+    OptionalLong backlog(String clientId) {
+        Client client = shard.clients().get(clientId);
+        return client == null || client.session == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(client.session.outbox().size().messages());
     }
 
     /** See {@link SinkQueues#refreshLimits}. */
@@ -121,13 +151,20 @@ final class LeaderSinks {
     }
 
     /** See {@link SinkQueues#recordWritten}. */
-    long recordWritten(SinkSession session, long position) {
+    long recordWritten(SinkSession session, int target, long position) {
         SinkSession stored = queue(session).session;
-        if (stored.written() != position) {
+        if (stored.written() != position || stored.target() != target) {
             shard.journal().requireRoom();
-            sessions.save(stored.withWritten(position));
+            sessions.save(stored.withWritten(target, position));
         }
-        return stored.written();
+        return stored.target() == target ? stored.written() : 0;
+    }
+
+    /** See {@link SinkQueues#migrate}. */
+    void migrate(SinkSession session, CompletableFuture<Boolean> done) {
+        shard.journal().requireRoom();
+        sessions.save(queue(session).session.migrated());
+        whenDurable(shard, true, done);
     }
 
     /** Pauses or resumes the queues of a sink; answers how many there are here. */

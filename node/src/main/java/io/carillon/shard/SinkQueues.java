@@ -3,11 +3,14 @@ package io.carillon.shard;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.Queued;
+import io.carillon.shard.api.DeadLetterSession;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,6 +34,21 @@ public final class SinkQueues {
     /** Whether this node leads the shard of a queue, be the queue there or not. */
     public CompletableFuture<Boolean> leads(String clientId) {
         return ask(shards.number(clientId), _ -> true).exceptionally(_ -> false);
+    }
+
+    /** The number of messages in the queue of a sink or bridge; empty if it does not exist. */
+    public CompletableFuture<OptionalLong> backlog(String clientId) {
+        return ask(shards.number(clientId), here -> here.backlog(clientId));
+    }
+
+    /**
+     * Deletes the queue of a sink or bridge, with its dead letters.
+     *
+     * @param stillWanted checked on the shard's loop, since the name may have been reused
+     */
+    public CompletableFuture<Boolean> delete(String clientId, BooleanSupplier stillWanted) {
+        List<String> ids = List.of(DeadLetterSession.clientId(clientId, shards::number), clientId);
+        return tell(shards.number(clientId), (here, done) -> here.delete(ids, stillWanted, done));
     }
 
     /** Applies changed limits to the queue of a sink or bridge, if this node leads it. */
@@ -96,9 +114,17 @@ public final class SinkQueues {
         return ask(shardOf(session), here -> here.passedOn(session, oldest));
     }
 
-    /** Stores the position that the target has committed; answers the one stored before. */
-    public CompletableFuture<Long> recordWritten(SinkSession session, long position) {
-        return ask(shardOf(session), here -> here.recordWritten(session, position));
+    /**
+     * Stores the position that the target has committed; returns the previous one for the same
+     * target, or 0.
+     */
+    public CompletableFuture<Long> recordWritten(SinkSession session, int target, long position) {
+        return ask(shardOf(session), here -> here.recordWritten(session, target, position));
+    }
+
+    /** Moves a queue's state into the metadata store. Requires feature level 2. */
+    public CompletableFuture<Boolean> migrate(SinkSession session) {
+        return tell(shardOf(session), (here, done) -> here.migrate(session, done));
     }
 
     private int shardOf(SinkSession session) {

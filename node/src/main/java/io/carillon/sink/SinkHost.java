@@ -1,6 +1,7 @@
 package io.carillon.sink;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.shard.api.Publication;
 import java.util.Map;
@@ -10,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 /** This broker, as its sinks use it beside their queues. */
 @AnyThread
 public interface SinkHost {
+    FeatureLevel features();
+
     /** Routes a message of the broker's own; completes once it is stored, or can't be. */
     CompletableFuture<ReasonCode> publish(Publication publication);
 

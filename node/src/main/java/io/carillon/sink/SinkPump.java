@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -32,7 +33,7 @@ import org.slf4j.event.Level;
  *                                                         └───────────────────────────┘
  * </pre>
  */
-final class SinkPump implements Runnable {
+final class SinkPump {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.sink");
 
     /** After so long without a message the pump looks whether it is still wanted. */
@@ -46,7 +47,7 @@ final class SinkPump implements Runnable {
     private final Backlog backlog = new ShardBacklog();
     private final BatchWriter writer;
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private volatile boolean enrolled;
+
     private SinkSession session;
 
     /** Whether the target keeps a position, which the queue then records too. */
@@ -75,11 +76,6 @@ final class SinkPump implements Runnable {
                         System::nanoTime);
     }
 
-    /** Whether all nodes send the queue its messages. Any thread. */
-    boolean isEnrolled() {
-        return enrolled;
-    }
-
     /** Has it end once what is being written is done. Any thread. */
     void stop() {
         stopped.countDown();
@@ -89,11 +85,11 @@ final class SinkPump implements Runnable {
         return stopped.getCount() == 0;
     }
 
-    @Override
-    public void run() {
+    /** Runs until it is stopped or the queue is lost. */
+    void run(CompletableFuture<SinkSession> subscribed) {
         try {
-            session = await(queues.enrol(session, sink.subscriptions()));
-            enrolled = true;
+            session = await(subscribed);
+
             while (!isStopped()) {
                 connect();
             }
@@ -162,7 +158,7 @@ final class SinkPump implements Runnable {
 
     /** A target whose position has moved backwards has lost what it had committed. */
     private void checkForLoss(long position) throws QueueLost, InterruptedException {
-        long written = await(queues.recordWritten(session, position));
+        long written = await(queues.recordWritten(session, sink.targetId(), position));
         if (written > position) {
             sink.status().lost.add(written - position);
             LOG.error(
@@ -198,7 +194,9 @@ final class SinkPump implements Runnable {
         if (waiting < batch.messagesMax() && sink.config().target().takesBatches()) {
             var _ = stopped.await(batch.ageMillisMax(), TimeUnit.MILLISECONDS);
         }
-        return backlog.read(0, batch.messagesMax());
+        List<SinkMessage> messages = backlog.read(0, batch.messagesMax());
+        // Messages published after a change must not go to the previous target.
+        return isStopped() ? List.of() : messages;
     }
 
     private long awaitMessages() throws QueueLost, InterruptedException {
@@ -275,7 +273,9 @@ final class SinkPump implements Runnable {
             sink.status().passed.add(oldest.size());
             mayReconnect = true;
             if (transactional) { // not awaited: the shard runs it before the removal
-                var _ = queues.recordWritten(session, oldest.getLast().queued().seq() + 1);
+                var _ =
+                        queues.recordWritten(
+                                session, sink.targetId(), oldest.getLast().queued().seq() + 1);
             }
             return remove(oldest);
         }

@@ -2,6 +2,8 @@ package io.carillon.sink;
 
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.config.sink.WhenFull;
+import io.carillon.connector.Definition;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
@@ -15,20 +17,25 @@ import java.util.List;
 
 /** A configured sink with what all of its queues share. */
 record SinkSetup(
-        SinkConfig config,
+        Definition<SinkConfig> definition,
         SinkStatus status,
         SinkQueues queues,
         SinkHost host,
         InstantSource clock) {
+    SinkConfig config() {
+        return definition.config();
+    }
+
     String name() {
-        return config.name();
+        return config().name();
     }
 
     List<Subscription> subscriptions() {
-        RetainHandling retained = config.retained() ? RetainHandling.IF_NEW : RetainHandling.NEVER;
+        RetainHandling retained =
+                config().retained() ? RetainHandling.IF_NEW : RetainHandling.NEVER;
         SubscriptionOptions options =
                 new SubscriptionOptions(QoS.EXACTLY_ONCE, false, true, retained);
-        return config.topics().stream()
+        return config().topics().stream()
                 .map(filter -> new Subscription(filter, options, 0))
                 .toList();
     }
@@ -37,6 +44,19 @@ record SinkSetup(
     SinkSession newSession(int index, int parallel) {
         String queueId = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
         return new SinkSession(
-                name(), index, parallel, queueId, config.whenFull() == WhenFull.SLOW, false);
+                name(),
+                index,
+                parallel,
+                queueId,
+                config().whenFull() == WhenFull.SLOW,
+                false,
+                0,
+                0,
+                host.features().isAtLeast(FeatureLevel.V2));
+    }
+
+    /** A target chosen through the API has not lost what was written to the previous one. */
+    int targetId() {
+        return definition.isReadOnly() ? 0 : config().target().address().hashCode();
     }
 }

@@ -2,8 +2,6 @@ package io.carillon.sink;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.shard.api.SinkQueueInfo;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,13 +33,6 @@ public final class SinkStatus {
         public boolean works() {
             return problem.isEmpty();
         }
-    }
-
-    /** Of sinks that are not started yet, by name. */
-    public static Map<String, SinkStatus> of(Collection<String> names) {
-        Map<String, SinkStatus> all = new LinkedHashMap<>();
-        names.forEach(name -> all.put(name, new SinkStatus()));
-        return all;
     }
 
     public SkipRequests skips() {

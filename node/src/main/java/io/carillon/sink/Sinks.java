@@ -3,227 +3,183 @@ package io.carillon.sink;
 import static io.carillon.sink.QueueLost.await;
 
 import io.carillon.config.sink.SinkConfig;
-import io.carillon.config.sink.WhenFull;
+import io.carillon.connector.Definition;
+import io.carillon.connector.Definitions;
 import io.carillon.loop.AnyThread;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.shard.api.SinkSession;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All sinks of the configuration: keeps a pump running for each queue that this node leads. */
+/** Keeps a {@link RunningSink} for each definition, on one thread that is idle without sinks. */
 @AnyThread
 public final class Sinks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.sink");
-    private static final long LOOK_MILLIS = 250;
-    private static final long FIRST_LOOKS_MILLIS = 50;
+    private static final long POLL_MILLIS = 250;
+    private static final long AWAITED_POLL_MILLIS = 50;
     private static final Duration STOP_TIME_MAX = Duration.ofSeconds(3);
 
-    private record Running(SinkPump pump, Thread thread) {}
+    private record Waiter(String sink, CompletableFuture<Boolean> applied) {}
 
-    private final List<SinkSetup> sinks;
+    private final Definitions<SinkConfig> definitions;
     private final SinkQueues queues;
     private final SinkHost host;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final CompletableFuture<Void> enrolled = new CompletableFuture<>();
-    private final Thread watcher = Thread.ofVirtual().name("sinks").unstarted(this::watch);
+    private final InstantSource clock;
+    private final Map<String, SinkStatus> statuses = new ConcurrentHashMap<>();
+    private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final Thread supervisor = Thread.ofVirtual().name("sinks").unstarted(this::supervise);
+    private volatile boolean closed;
 
-    // The watcher's own.
-    private final Map<String, Running> running = new HashMap<>();
-    private final Set<String> warned = new HashSet<>();
+    /** Confined to the supervisor. Includes deleted sinks until their pumps have exited. */
+    private final Map<String, RunningSink> running = new HashMap<>();
 
-    private Sinks(List<SinkSetup> sinks, SinkQueues queues, SinkHost host) {
-        this.sinks = sinks;
-        this.queues = queues;
-        this.host = host;
-    }
-
-    /**
-     * Starts them.
-     *
-     * @param statuses one for each, by name
-     */
-    public static Sinks start(
-            Collection<SinkConfig> configs,
-            Map<String, SinkStatus> statuses,
+    public Sinks(
+            Definitions<SinkConfig> definitions,
             SinkQueues queues,
             SinkHost host,
             InstantSource clock) {
-        List<SinkSetup> setups =
-                configs.stream()
-                        .map(
-                                config ->
-                                        new SinkSetup(
-                                                config,
-                                                Objects.requireNonNull(statuses.get(config.name())),
-                                                queues,
-                                                host,
-                                                clock))
-                        .toList();
-        Sinks sinks = new Sinks(setups, queues, host);
-        sinks.watcher.start();
-        return sinks;
+        this.definitions = definitions;
+        this.queues = queues;
+        this.host = host;
+        this.clock = clock;
     }
 
-    /** Completes once all queues of all sinks are there, at whichever node; or after that time. */
-    public CompletableFuture<Void> enrolled(long millisMax) {
-        return enrolled.completeOnTimeout(null, millisMax, TimeUnit.MILLISECONDS);
+    public Sinks start() {
+        definitions.listen(wakeUps::release);
+        supervisor.start();
+        return this;
     }
 
-    private void watch() {
+    /** The status of each defined sink, by name. */
+    public Map<String, SinkStatus> statuses() {
+        return definitions.all().keySet().stream()
+                .collect(Collectors.toMap(name -> name, this::status));
+    }
+
+    public SinkStatus status(String sink) {
+        return statuses.computeIfAbsent(sink, _ -> new SinkStatus());
+    }
+
+    /**
+     * Completes with true once the sink's current definition, or its deletion, is in effect on this
+     * node and all its queues exist; with false after the timeout.
+     */
+    public CompletableFuture<Boolean> applied(String sink, long timeoutMillis) {
+        CompletableFuture<Boolean> applied = new CompletableFuture<>();
+        waiters.add(new Waiter(sink, applied));
+        wakeUps.release();
+        return applied.completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private void supervise() {
         try {
-            do {
-                look();
-            } while (!closed.await(
-                    enrolled.isDone() ? LOOK_MILLIS : FIRST_LOOKS_MILLIS, TimeUnit.MILLISECONDS));
-            stopAll();
+            while (!closed) {
+                reconcile();
+                waiters.removeIf(each -> each.applied().isDone());
+                if (running.isEmpty() && waiters.isEmpty() && definitions.all().isEmpty()) {
+                    wakeUps.acquire();
+                } else {
+                    var _ =
+                            wakeUps.tryAcquire(
+                                    waiters.isEmpty() ? POLL_MILLIS : AWAITED_POLL_MILLIS,
+                                    TimeUnit.MILLISECONDS);
+                }
+                wakeUps.drainPermits();
+            }
+            running.values().forEach(RunningSink::stop);
+            for (RunningSink sink : running.values()) {
+                sink.join();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void look() throws InterruptedException {
-        running.values().removeIf(each -> !each.thread().isAlive());
+    private void reconcile() throws InterruptedException {
+        List<Waiter> waiting =
+                List.copyOf(waiters); // first, so that none is newer than the snapshot
+        Map<String, Definition<SinkConfig>> defined = definitions.all();
+        statuses.keySet().retainAll(defined.keySet());
+        running.entrySet()
+                .removeIf(each -> !defined.containsKey(each.getKey()) && each.getValue().stop());
         try {
-            List<SinkQueueInfo> here = await(queues.describe());
-            Set<String> wanted = new HashSet<>();
-            for (SinkSetup sink : sinks) {
-                List<SinkQueueInfo> own =
-                        here.stream()
-                                .filter(each -> each.session().sink().equals(sink.name()))
-                                .toList();
-                sink.status().seen(own, sink.clock().millis());
-                List<SinkSession> led = toPassOn(sink, own);
-                sink.status().skips().retainOnly(led);
-                for (SinkSession session : led) {
-                    wanted.add(session.clientId());
-                    Running current =
-                            running.computeIfAbsent(session.clientId(), _ -> start(sink, session));
-                    if (sink.status().skips().isPending(session)) {
-                        current.pump().stop(); // its successor starts with the skip
-                    }
-                }
+            List<SinkQueueInfo> here = defined.isEmpty() ? List.of() : await(queues.describe());
+            migrate(here);
+            for (Definition<SinkConfig> sink : defined.values()) {
+                running.computeIfAbsent(sink.name(), _ -> new RunningSink())
+                        .reconcile(
+                                new SinkSetup(sink, status(sink.name()), queues, host, clock),
+                                here.stream()
+                                        .filter(each -> each.session().sink().equals(sink.name()))
+                                        .toList(),
+                                definitions.isCurrent(sink));
             }
-            running.forEach(
-                    (id, each) -> {
-                        if (!wanted.contains(id)) {
-                            each.pump().stop();
-                        }
-                    });
-            if (!enrolled.isDone() && areAllThere(here)) {
-                enrolled.complete(null);
-            }
+            notifyWaiters(waiting, defined.keySet(), here);
         } catch (QueueLost | RuntimeException e) {
-            LOG.warn("the queues of sinks can't be looked at now: {}", e.toString());
+            LOG.warn("cannot inspect the sink queues; retrying: {}", e.toString());
         }
     }
 
-    /** The sink's queues that are here, and those that are to be made here. */
-    private List<SinkSession> toPassOn(SinkSetup sink, List<SinkQueueInfo> own)
-            throws QueueLost, InterruptedException {
-        Map<Integer, SinkSession> sessions = new TreeMap<>();
-        boolean holdsBack = sink.config().whenFull() == WhenFull.SLOW;
-        own.forEach(
-                each ->
-                        sessions.put(
-                                each.session().index(), each.session().with(holdsBack, false)));
-        int configured = sink.config().parallel();
-        int parallel = own.isEmpty() ? configured : own.getFirst().session().parallel();
-        if (parallel != configured && warned.add(sink.name())) {
-            LOG.warn(
-                    "sink {} keeps the {} queues that it began with, whatever sinks.{}.parallel says: give it a new name to begin with {}",
-                    sink.name(),
-                    parallel,
-                    sink.name(),
-                    configured);
-        }
-        for (int index = 0; index < parallel; index++) {
-            if (!sessions.containsKey(index)
-                    && await(queues.leads(SinkSession.clientId(sink.name(), index)))) {
-                int count = own.isEmpty() && index > 0 ? firstQueuesCount(sink) : parallel;
-                if (index < count) {
-                    sessions.put(index, sink.newSession(index, count));
-                }
+    /** Not awaited: the next round retries whatever has failed. */
+    private void migrate(List<SinkQueueInfo> here) {
+        for (SinkQueueInfo queue : here) {
+            if (!queue.session().inStore() && host.features().isAtLeast(FeatureLevel.V2)) {
+                var _ = queues.migrate(queue.session());
             }
         }
-        return List.copyOf(sessions.values());
     }
 
-    /**
-     * How many queues the sink has by its first one, which decides: nodes may be configured
-     * otherwise by now. 0 while that is not found.
-     */
-    private int firstQueuesCount(SinkSetup sink) {
-        return host.queuesElsewhere()
-                .map(all -> all.getOrDefault(SinkSession.clientId(sink.name(), 0), 0))
-                .orElse(sink.config().parallel());
-    }
-
-    private boolean areAllThere(List<SinkQueueInfo> here) {
-        if (!running.values().stream().allMatch(each -> each.pump().isEnrolled())) {
-            return false;
+    private void notifyWaiters(
+            List<Waiter> waiting, Set<String> defined, List<SinkQueueInfo> here) {
+        List<Waiter> settled =
+                waiting.stream()
+                        .filter(
+                                each -> {
+                                    RunningSink sink = running.get(each.sink());
+                                    return sink == null || sink.isSettled();
+                                })
+                        .toList();
+        if (settled.isEmpty()) {
+            return;
         }
-        Map<String, Integer> all = new HashMap<>(host.queuesElsewhere().orElse(Map.of()));
-        here.forEach(each -> all.put(each.session().clientId(), each.session().parallel()));
-        return sinks.stream()
-                .allMatch(
-                        sink ->
-                                IntStream.range(
-                                                0,
-                                                all.getOrDefault(
-                                                        SinkSession.clientId(sink.name(), 0), 1))
-                                        .allMatch(
-                                                index ->
-                                                        all.containsKey(
-                                                                SinkSession.clientId(
-                                                                        sink.name(), index))));
-    }
-
-    private static Running start(SinkSetup sink, SinkSession session) {
-        SinkPump pump = new SinkPump(sink, session);
-        SkipRequests.Request skip = sink.status().skips().poll(session);
-        Runnable work =
-                () -> {
-                    if (skip != null) {
-                        new Skipper(sink, session).run(skip);
-                    }
-                    pump.run();
-                };
-        return new Running(
-                pump,
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("sink-" + sink.name() + "-" + session.index())
-                        .start(work));
-    }
-
-    private void stopAll() throws InterruptedException {
-        running.values().forEach(each -> each.pump().stop());
-        for (Running each : running.values()) {
-            each.thread().join();
+        Map<String, Integer> existing = new HashMap<>(host.queuesElsewhere().orElse(Map.of()));
+        here.forEach(each -> existing.put(each.session().clientId(), each.session().parallel()));
+        for (Waiter waiter : settled) {
+            if (!defined.contains(waiter.sink()) || hasAllQueues(waiter.sink(), existing)) {
+                waiter.applied().complete(true);
+            }
         }
     }
 
-    /** Lets what is being written be finished. Blocks, for a few seconds at most. */
+    private static boolean hasAllQueues(String sink, Map<String, Integer> existing) {
+        return IntStream.range(0, existing.getOrDefault(SinkSession.clientId(sink, 0), 1))
+                .allMatch(index -> existing.containsKey(SinkSession.clientId(sink, index)));
+    }
+
+    /** Waits a few seconds for writes in flight. */
     @Override
     public void close() {
-        closed.countDown();
+        closed = true;
+        wakeUps.release();
         try {
-            var _ = watcher.join(STOP_TIME_MAX);
+            var _ = supervisor.join(STOP_TIME_MAX);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -78,8 +78,8 @@ final class MetricsPage {
                         loopDelays));
         tables.add(CertificateMetrics.table(() -> Map.of(ANY, Instant.EPOCH)));
         tables.add(LoginMetrics.table(new LoginCounts()));
-        tables.add(BridgeMetrics.table(Collections.singletonMap(ANY, null)));
-        tables.add(SinkMetrics.table(Collections.singletonMap(ANY, null)));
+        tables.add(BridgeMetrics.table(() -> Collections.singletonMap(ANY, null)));
+        tables.add(SinkMetrics.table(() -> Collections.singletonMap(ANY, null)));
         return tables;
     }
 

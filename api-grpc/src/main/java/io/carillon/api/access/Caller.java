@@ -1,6 +1,8 @@
 package io.carillon.api.access;
 
 import io.carillon.api.Refused;
+import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The caller of an admin call.
@@ -8,7 +10,19 @@ import io.carillon.api.Refused;
  * @param name of the token or the certificate's subject
  * @param address HOST:PORT of the client, or its address and that of the trusted proxy
  */
-public record Caller(String name, Role role, String address, Credentials credentials) {
+public record Caller(
+        String name,
+        Role role,
+        String address,
+        Credentials credentials,
+        @Nullable Publisher publisher) {
+    /** For the publish role: whose ACL applies, and for which client address. */
+    public record Publisher(String user, InetAddress address) {}
+
+    public Caller(String name, Role role, String address, Credentials credentials) {
+        this(name, role, address, credentials, null);
+    }
+
     /** What the caller authenticated with. Cheap enough to check for every message of a stream. */
     @FunctionalInterface
     public interface Credentials {

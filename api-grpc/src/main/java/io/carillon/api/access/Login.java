@@ -9,6 +9,7 @@ import io.grpc.Metadata;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record Login(
         LocalToken local,
         Optional<TokenFile> tokens,
+        ApiTokens apiTokens,
         Map<String, Role> certificates,
         Optional<CaFile> clientCa,
         AdminUsers users,
@@ -85,12 +87,31 @@ public record Login(
         if (here && local.matches(token)) {
             return new Caller("local", Role.ADMIN, address, () -> Role.ADMIN);
         }
-        return tokens.flatMap(file -> file.find(token))
-                .map(
-                        holder ->
-                                new Caller(
-                                        holder.name(), holder.role(), address, () -> roleOf(token)))
-                .orElseThrow(() -> refused("a token that this node does not know", here));
+        Optional<TokenFile.Holder> listed = tokens.flatMap(file -> file.find(token));
+        if (listed.isPresent()) {
+            return new Caller(
+                    listed.get().name(), listed.get().role(), address, () -> roleOf(token));
+        }
+        String digest = TokenFile.sha256(token);
+        ApiTokens.Holder holder =
+                apiTokens
+                        .find(digest)
+                        .orElseThrow(() -> refused("a token that this node does not know", here));
+        Caller.Publisher publisher =
+                holder.role() == Role.PUBLISH
+                        ? new Caller.Publisher(
+                                holder.user(),
+                                proxies.client(
+                                                (InetSocketAddress) Objects.requireNonNull(remote),
+                                                headers)
+                                        .getAddress())
+                        : null;
+        return new Caller(
+                "token:" + holder.name(),
+                holder.role(),
+                address,
+                () -> roleOf(digest, holder),
+                publisher);
     }
 
     /** True for a call from this host, and not for one that a proxy here passes on. */
@@ -152,6 +173,14 @@ public record Login(
                 .role();
     }
 
+    private Role roleOf(String digest, ApiTokens.Holder atLogin) throws Refused {
+        return apiTokens
+                .find(digest)
+                .filter(now -> now.user().equals(atLogin.user()))
+                .orElseThrow(() -> revoked("the token was revoked"))
+                .role();
+    }
+
     static Refused revoked(String cause) {
         return new Refused(Code.UNAUTHENTICATED, cause + "; call again with valid credentials");
     }
@@ -165,7 +194,8 @@ public record Login(
                         Map.of("token_file", local.file().toString()))
                 : new Refused(
                         Code.UNAUTHENTICATED,
-                        message + "; use one whose digest is in the node's file admin.tokens");
+                        message
+                                + "; use an API token, or one whose digest is in the node's file admin.tokens");
     }
 
     /** An address as the log has it. */

@@ -29,10 +29,16 @@ import io.grpc.MethodDescriptor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The role that each method of the admin API needs, as its comment in the .proto file says. */
 public final class Permissions {
     private static final Map<String, Role> ROLES = new HashMap<>();
+    private static final Set<String> OF_PUBLISH_ROLE =
+            Set.of(
+                    MessageServiceGrpc.getPublishMethod().getFullMethodName(),
+                    MessageServiceGrpc.getPublishBatchMethod().getFullMethodName(),
+                    UserServiceGrpc.getGetCallerMethod().getFullMethodName());
 
     static {
         need(
@@ -147,10 +153,15 @@ public final class Permissions {
         return payloads ? ADMIN : of(method);
     }
 
+    /** Whether a role may make a call, given by its full method name. */
+    public static boolean allows(Role role, String method, Role needed) {
+        return role == Role.PUBLISH ? OF_PUBLISH_ROLE.contains(method) : role.includes(needed);
+    }
+
     /** The methods that a role may call, as SERVICE/METHOD. */
     public static List<String> granted(Role role) {
         return ROLES.entrySet().stream()
-                .filter(each -> role.includes(each.getValue()))
+                .filter(each -> allows(role, each.getKey(), each.getValue()))
                 .map(each -> each.getKey().substring(each.getKey().lastIndexOf('.') + 1))
                 .sorted()
                 .toList();

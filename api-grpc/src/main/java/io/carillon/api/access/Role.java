@@ -5,6 +5,11 @@ import java.util.Optional;
 
 /** The rights of a caller; each role includes those before it. */
 public enum Role {
+    /**
+     * May only publish, under a user's ACL. Only API tokens have it; see {@link
+     * Permissions#allows}.
+     */
+    PUBLISH("publish"),
     /** Looks at everything but payloads. */
     READ("read"),
     /** Changes how the cluster runs, and loses nothing by it. */
@@ -20,7 +25,9 @@ public enum Role {
 
     /** The role of a word, as it stands in files of tokens and in the configuration. */
     public static Optional<Role> of(String word) {
-        return Arrays.stream(values()).filter(role -> role.word.equals(word)).findFirst();
+        return Arrays.stream(values())
+                .filter(role -> role != PUBLISH && role.word.equals(word))
+                .findFirst();
     }
 
     /** True if who has this role may do what the other may. */

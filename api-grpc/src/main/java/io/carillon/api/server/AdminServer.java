@@ -92,6 +92,7 @@ public final class AdminServer implements AutoCloseable {
                 new Login(
                         LocalToken.write(settings.localToken()),
                         tokens,
+                        settings.apiTokens(),
                         settings.certificates(),
                         certificates.clientCa(),
                         settings.users(),

@@ -1,6 +1,7 @@
 package io.carillon.api.server;
 
 import io.carillon.api.access.AdminUsers;
+import io.carillon.api.access.ApiTokens;
 import io.carillon.api.access.Role;
 import io.carillon.api.access.TrustedProxies;
 import io.carillon.pem.KeyPassword;
@@ -20,6 +21,7 @@ public record AdminSettings(
         InetSocketAddress bind,
         Path localToken,
         Optional<Path> tokens,
+        ApiTokens apiTokens,
         Optional<Tls> tls,
         Map<String, Role> certificates,
         AdminUsers users,

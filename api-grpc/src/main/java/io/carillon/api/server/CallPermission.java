@@ -3,6 +3,7 @@ package io.carillon.api.server;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.access.Caller;
+import io.carillon.api.access.Permissions;
 import io.carillon.api.access.Role;
 import io.grpc.Context;
 import io.grpc.MethodDescriptor;
@@ -40,7 +41,7 @@ record CallPermission(
 
     private void check() throws Refused {
         Role role = caller.credentials().currentRole();
-        if (!role.includes(needed)) {
+        if (!Permissions.allows(role, method.getFullMethodName(), needed)) {
             throw new Refused(
                     Code.PERMISSION_DENIED,
                     "%s has the role %s, and this call of %s needs %s"

@@ -56,7 +56,7 @@ final class InternalSessionGuard {
     private static Refused inUse(String clientId, String kind, String name) {
         return new Refused(
                 Code.FAILED_PRECONDITION,
-                "%s is an internal queue of %s %s: remove the %s from the configuration first, or empty the queue with carillonctl queue purge"
+                "%s is an internal queue of %s %s: delete the %s or remove it from the configuration, or empty the queue with carillonctl queue purge"
                         .formatted(clientId, kind, name, kind));
     }
 }

@@ -1,14 +1,18 @@
 package io.carillon.api.server;
 
+import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
 import io.carillon.api.BrokerControl;
 import io.carillon.api.MessageFeed;
 import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.TopicOrder;
+import io.carillon.api.access.Caller;
+import io.carillon.api.access.Role;
 import io.carillon.api.between.FindSubscriptions;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.between.PublishAsUser;
 import io.carillon.api.between.RetainedMessages;
 import io.carillon.api.between.RetainedSlice;
 import io.carillon.api.v1.ListLargestRetainedRequest;
@@ -33,6 +37,7 @@ import io.carillon.api.v1.SumRetainedResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /** Subscriptions, retained messages, publishing and subscribing. */
 final class MessageApi extends MessageServiceImplBase {
@@ -208,13 +213,36 @@ final class MessageApi extends MessageServiceImplBase {
 
     @Override
     public void publish(PublishRequest request, StreamObserver<PublishResponse> caller) {
-        Reply.one(caller, () -> nodes.ask(nodes.self(), request).getPublished());
+        Reply.one(
+                caller,
+                () ->
+                        publishAsCaller(request, PublishAsUser.newBuilder().setSingle(request))
+                                .getPublished());
     }
 
     @Override
     public void publishBatch(
             PublishBatchRequest request, StreamObserver<PublishBatchResponse> caller) {
-        Reply.one(caller, () -> nodes.ask(nodes.self(), request).getPublishedBatch());
+        Reply.one(
+                caller,
+                () ->
+                        publishAsCaller(request, PublishAsUser.newBuilder().setBatch(request))
+                                .getPublishedBatch());
+    }
+
+    /** Only admins bypass the ACL. */
+    private NodeAnswer publishAsCaller(
+            com.google.protobuf.Message request, PublishAsUser.Builder restricted) throws Refused {
+        Caller caller = Reply.caller();
+        if (caller.role() != Role.PUBLISH) {
+            return nodes.ask(nodes.self(), request);
+        }
+        Caller.Publisher publisher = Objects.requireNonNull(caller.publisher());
+        restricted
+                .setTokenName(caller.name())
+                .setUser(publisher.user())
+                .setAddress(ByteString.copyFrom(publisher.address().getAddress()));
+        return nodes.ask(nodes.self(), restricted.build());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.carillon.api.server;
 
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.api.access.Caller;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -31,6 +32,11 @@ public final class Reply {
     }
 
     private Reply() {}
+
+    /** The caller of the current call. */
+    public static Caller caller() {
+        return AuthInterceptor.CALLER.get();
+    }
 
     /** Gives the caller one answer. */
     public static <T> void one(StreamObserver<T> caller, One<T> answer) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import io.carillon.api.access.AdminUsers;
+import io.carillon.api.access.ApiTokens;
 import io.carillon.api.access.LocalToken;
 import io.carillon.api.access.TokenFile;
 import io.carillon.api.access.TrustedProxies;
@@ -63,6 +64,7 @@ final class AdminServerTest {
                                 new InetSocketAddress("127.0.0.1", 0),
                                 folder,
                                 Optional.of(tokens),
+                                ApiTokens.NONE,
                                 Optional.empty(),
                                 Map.of(),
                                 AdminUsers.NONE,

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Routes all messages of a batch before it waits, so that they share disk syncs. Blocks. */
-record BatchPublishing(Publishing publishing) {
+record BatchPublishing(Publishing publishing, Publishing.Permit permit) {
     private static final int MESSAGES_MAX = 1_000;
     private static final long TIMEOUT_SECONDS = 10;
     private static final PublishResult TIMED_OUT =
@@ -41,7 +41,7 @@ record BatchPublishing(Publishing publishing) {
 
     private CompletableFuture<PublishResult> start(BatchMessage message) {
         try {
-            Publishing.Pending pending = publishing.start(request(message));
+            Publishing.Pending pending = publishing.start(request(message), permit);
             return pending.outcome()
                     .thenApply(outcome -> result(outcome, pending.matched()))
                     .completeOnTimeout(TIMED_OUT, TIMEOUT_SECONDS, TimeUnit.SECONDS);

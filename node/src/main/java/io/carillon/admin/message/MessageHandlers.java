@@ -18,7 +18,11 @@ public record MessageHandlers(String node, TopicTrie trie, Shards shards, Publis
                 FindSubscriptions.class, new SubscriptionSearch(node, trie.directory(), led)::find);
         handlers.on(ListRetainedRequest.class, new RetainedPages(shards, led)::read);
         handlers.on(ReadRetained.class, new RetainedSlices(shards)::read);
-        handlers.on(PublishRequest.class, publishing::publish);
-        handlers.on(PublishBatchRequest.class, new BatchPublishing(publishing)::publish);
+        handlers.on(
+                PublishRequest.class,
+                request -> publishing.publish(request, Publishing.Permit.ADMIN));
+        handlers.on(
+                PublishBatchRequest.class,
+                new BatchPublishing(publishing, Publishing.Permit.ADMIN)::publish);
     }
 }

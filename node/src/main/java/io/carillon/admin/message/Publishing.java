@@ -51,19 +51,25 @@ public final class Publishing {
     }
 
     /** Returns once the message is stored wherever it must be. */
-    PublishResponse publish(PublishRequest request) throws Refused {
-        Pending pending = start(request);
+    PublishResponse publish(PublishRequest request, Permit permit) throws Refused {
+        Pending pending = start(request, permit);
         check(Await.answer(pending.outcome()));
         return PublishResponse.newBuilder().setMatched(pending.matched()).build();
+    }
+
+    /** Authorizes a message and attributes it to its publisher. */
+    interface Permit {
+        Permit ADMIN = (message, qos, retain) -> new Publication(message, qos, retain, null);
+
+        Publication grant(Message message, QoS qos, boolean retain) throws Refused;
     }
 
     /** A message that has been routed but may not be stored yet. */
     record Pending(boolean matched, CompletableFuture<ReasonCode> outcome) {}
 
     /** Validates and routes a message without waiting for the disk. */
-    Pending start(PublishRequest request) throws Refused {
-        Publication publication =
-                new Publication(message(request), qos(request), request.getRetain(), null);
+    Pending start(PublishRequest request, Permit permit) throws Refused {
+        Publication publication = permit.grant(message(request), qos(request), request.getRetain());
         Match match = trie.match(publication.message().topic());
         CompletableFuture<ReasonCode> stored = new CompletableFuture<>();
         boolean awaited = publication.qos().acknowledged();

@@ -62,6 +62,17 @@ public final class BridgeKeys {
                     "plant-7",
                     "User name on the remote broker");
 
+    static final Key<String> PASSWORD =
+            KEYS.add(
+                    new Key<>(
+                            "bridges.*.password",
+                            Types.text(
+                                    Pattern.compile("(?s).{1,16000}"),
+                                    "a password of 1 to 16,000 characters"),
+                            null,
+                            "secret",
+                            Key.Kind.SECRET,
+                            "Password or token at the remote broker"));
     static final Key<Path> PASSWORD_FILE =
             KEYS.optional(
                     "bridges.*.passwordFile",
@@ -148,10 +159,18 @@ public final class BridgeKeys {
         boolean v5 = get(PROTOCOL, name, values).equals("5");
         Optional<String> userName = values.find(USER_NAME, USER_NAME.path(name));
         Optional<Path> password = values.file(PASSWORD_FILE, PASSWORD_FILE.path(name), problems);
-        if (password.isPresent() && userName.isEmpty() && !v5) {
+        Optional<String> inline = values.find(PASSWORD, PASSWORD.path(name));
+        if (password.isPresent() && inline.isPresent()) {
+            problems.add(
+                    PASSWORD.path(name)
+                            + " and "
+                            + PASSWORD_FILE.path(name)
+                            + " are both set; remove one");
+        }
+        if ((password.isPresent() || inline.isPresent()) && userName.isEmpty() && !v5) {
             // [MQTT3-3.1.2-22]
             problems.add(
-                    PASSWORD_FILE.path(name)
+                    (inline.isPresent() ? PASSWORD : PASSWORD_FILE).path(name)
                             + " needs "
                             + USER_NAME.path(name)
                             + ": MQTT 3.1.1 has no password without a user name");
@@ -173,6 +192,7 @@ public final class BridgeKeys {
                         values.find(CLIENT_ID, CLIENT_ID.path(name))
                                 .orElseGet(() -> clientId(name, values)),
                         userName,
+                        inline,
                         password,
                         tls,
                         (int) (get(KEEP_ALIVE, name, values) / 1_000),

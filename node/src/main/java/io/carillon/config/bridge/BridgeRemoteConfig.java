@@ -19,7 +19,13 @@ public record BridgeRemoteConfig(
         boolean v5,
         String clientId,
         Optional<String> userName,
+        Optional<String> password,
         Optional<Path> passwordFile,
         Optional<RemoteTlsConfig> tls,
         int keepAliveSeconds,
-        Optional<String> stateTopic) {}
+        Optional<String> stateTopic) {
+    @Override
+    public String toString() {
+        return clientId + " at " + addresses; // without the password
+    }
+}

@@ -67,6 +67,13 @@ public record AdminConfig(
                     "false",
                     "Allow remote calls without TLS, for example behind a service mesh or a proxy that terminates TLS");
 
+    public static final Key<Path> CONNECTOR_FILES_DIR =
+            KEYS.optional(
+                    "admin.connectorFilesDir",
+                    Types.PATH,
+                    "/etc/carillon/connector-files",
+                    "The only directory whose files API-defined sinks and bridges may use; default: connector-files in node.dataDir");
+
     public static AdminConfig from(Values values, Problems problems) {
         AdminConfig config =
                 new AdminConfig(

@@ -134,4 +134,38 @@ public final class KeyTable {
                 ? segments[0] + ".*." + segments[2]
                 : null;
     }
+
+    /** Adds the valid settings to the values, and reports the others. */
+    public void put(List<Setting> settings, Values values, Problems problems) {
+        for (Setting setting : settings) {
+            if (check(setting, problems)) {
+                values.put(setting);
+            }
+        }
+    }
+
+    /** True if the setting is to be taken. */
+    private boolean check(Setting setting, Problems problems) {
+        String path = setting.path();
+        Optional<Key<?>> key = find(path);
+        String text = setting.text();
+        if (key.isEmpty()) {
+            if (text != null || !isPart(path)) {
+                problems.add(setting.origin(), () -> explainUnknown(path));
+            }
+            return false;
+        }
+        if (text == null) {
+            problems.add(setting.origin(), path + " has no value; give it one or remove it");
+            return false;
+        }
+        try {
+            key.get().type().parse(text);
+            return true;
+        } catch (InvalidValue e) {
+            String cause = key.get().secret() ? "the value is not valid" : e.getMessage();
+            problems.add(setting.origin(), path + ": " + cause);
+            return false;
+        }
+    }
 }

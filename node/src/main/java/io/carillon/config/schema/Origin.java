@@ -11,6 +11,9 @@ public record Origin(String text, Map<String, Origin> entries) {
     /** What no source gave. */
     public static final Origin DEFAULT = new Origin("default");
 
+    /** A sink or bridge that was defined through the admin API. */
+    public static final Origin API = new Origin("API");
+
     public Origin(String text) {
         this(text, Map.of());
     }

@@ -230,6 +230,11 @@ public final class Types {
             public List<String> takes() {
                 return Arrays.stream(type.getEnumConstants()).map(this::format).toList();
             }
+
+            @Override
+            public List<String> choices() {
+                return takes();
+            }
         };
     }
 
@@ -252,6 +257,11 @@ public final class Types {
                     values.addAll(item(item.strip()));
                 }
                 return List.copyOf(values);
+            }
+
+            @Override
+            public boolean isList() {
+                return true;
             }
 
             private List<T> item(String text) throws InvalidValue {

@@ -29,6 +29,15 @@ public interface ValueType<T> {
         return false;
     }
 
+    default boolean isList() {
+        return false;
+    }
+
+    /** The allowed words of an enumeration; empty for other types. */
+    default List<String> choices() {
+        return List.of();
+    }
+
     /** The canonical form of a text. */
     default String canonical(String text) throws InvalidValue {
         return format(parse(text));

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +54,10 @@ public final class Values {
     /** The same for a named key. */
     public Optional<Path> file(Key<Path> key, String path, Problems problems) {
         Optional<Path> file = find(key, path);
-        file.ifPresent(each -> requireReadable(path, each, problems));
+        // A stored definition must load even on a node that lacks its files.
+        if (!origin(path).equals(Origin.API)) {
+            file.ifPresent(each -> requireReadable(path, each, problems));
+        }
         return file;
     }
 
@@ -67,6 +71,11 @@ public final class Values {
     public Origin origin(String path) {
         Setting setting = settings.get(path);
         return setting == null ? Origin.DEFAULT : setting.origin();
+    }
+
+    /** The settings whose paths start with the prefix. */
+    public List<Setting> below(String prefix) {
+        return settings.values().stream().filter(each -> each.path().startsWith(prefix)).toList();
     }
 
     public boolean isGiven(String path) {

@@ -28,6 +28,9 @@ public record HttpConfig(
                     "(?i)connection|content-length|expect|host|upgrade|transfer-encoding|idempotency-key");
     private static final Pattern HEADER_TEXT = Pattern.compile("[ -~]*");
 
+    private static final Pattern SECRET_HEADER =
+            Pattern.compile("(?i)auth|cookie|credential|key|pass|secret|sig|token");
+
     static final KeyGroup KEYS = new KeyGroup();
 
     private static final Key<UrlTemplate> URL =
@@ -62,6 +65,11 @@ public record HttpConfig(
                     "Authorization",
                     "Header for a password without a user: Authorization sends it as a bearer token, any other"
                             + " header verbatim");
+
+    /** Whether the name of a header suggests that its value is a credential. */
+    public static boolean isSecretHeader(String name) {
+        return SECRET_HEADER.matcher(name).find();
+    }
 
     static boolean asksForTls(SinkValues sink) {
         return sink.find(URL).filter(UrlTemplate::isSecure).isPresent();

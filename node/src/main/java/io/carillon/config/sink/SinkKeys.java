@@ -4,6 +4,7 @@ import io.carillon.config.remote.RemoteTlsKeys;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Types;
@@ -211,7 +212,8 @@ public final class SinkKeys {
                 sink.find(USER),
                 sink.find(PASSWORD),
                 file,
-                TLS.from(sink.values(), sink.name(), HttpConfig.asksForTls(sink), sink.problems()));
+                TLS.from(sink.values(), sink.name(), HttpConfig.asksForTls(sink), sink.problems()),
+                sink.origin(TOPICS).equals(Origin.API));
     }
 
     private static Optional<TargetConfig> target(SinkValues sink, SinkLogin login) {

@@ -8,12 +8,14 @@ import java.util.Optional;
  * How a sink proves itself to its target.
  *
  * @param password given in the configuration or the environment; never with a file
+ * @param isolated if true, drivers must not use the credentials of the operating system user
  */
 public record SinkLogin(
         Optional<String> user,
         Optional<String> password,
         Optional<Path> passwordFile,
-        Optional<RemoteTlsConfig> tls) {
+        Optional<RemoteTlsConfig> tls,
+        boolean isolated) {
 
     public boolean hasPassword() {
         return password.isPresent() || passwordFile.isPresent();

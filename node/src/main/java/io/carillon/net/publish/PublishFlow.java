@@ -22,7 +22,6 @@ import io.carillon.net.subscribe.TransientLink;
 import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.shard.api.Publication;
-import io.carillon.shard.api.SessionOwner;
 import io.carillon.topic.Match;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +46,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private final PublishRoutes routes;
     private final AckQueue acks;
     private final @Nullable PublishThrottle throttle;
-    private final SessionOwner sessions;
+
     private boolean refusalLogged;
     private boolean failureLogged;
 
@@ -68,7 +67,7 @@ public final class PublishFlow implements AckQueue.Sink {
         this.client = client;
         this.session = session;
         this.quota = quota;
-        this.sessions = broker.sessions();
+
         this.routes = new PublishRoutes(broker.access());
         this.acks =
                 new AckQueue(
@@ -164,7 +163,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 client.id(),
                 client.attachment(),
                 null,
-                packet.retain() || sessions.hasSinks() ? client.principal() : null);
+                packet.retain() || broker.sessions().hasSinks() ? client.principal() : null);
     }
 
     private Match match(PublishRoute route) {

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,7 @@ public final class NodeCertificates implements Reloadable, AutoCloseable {
 
     private final ScheduledExecutorService timer;
     private final List<Endpoint> endpoints = new CopyOnWriteArrayList<>();
-    private final List<FileWatch> watches = new CopyOnWriteArrayList<>();
+    private final Map<String, FileWatch> watches = new ConcurrentHashMap<>();
     private volatile @Nullable Listeners listeners;
 
     public NodeCertificates(ScheduledExecutorService timer) {
@@ -47,9 +49,15 @@ public final class NodeCertificates implements Reloadable, AutoCloseable {
      */
     public void watch(String name, List<Path> files, Loader loader) {
         Endpoint endpoint = new Endpoint(name, loader);
-        watches.add(FileWatch.start(files, timer, POLL_MILLIS, endpoint::reload));
+        watches.put(name, FileWatch.start(files, timer, POLL_MILLIS, endpoint::reload));
         endpoint.reload();
         endpoints.add(endpoint);
+    }
+
+    /** Stops watching and reporting an endpoint, if there is one of that name. */
+    void unwatch(String name) {
+        Optional.ofNullable(watches.remove(name)).ifPresent(FileWatch::close);
+        endpoints.removeIf(each -> each.name.equals(name));
     }
 
     /** Adds the listeners, which watch their own files. */
@@ -91,7 +99,7 @@ public final class NodeCertificates implements Reloadable, AutoCloseable {
 
     @Override
     public void close() {
-        watches.forEach(FileWatch::close);
+        watches.values().forEach(FileWatch::close);
     }
 
     private static final class Endpoint {

@@ -6,6 +6,7 @@ import io.carillon.config.auth.RemoteConfig;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.remote.RemoteTlsConfig;
 import io.carillon.config.sink.SinkConfig;
+import io.carillon.connector.Connectors;
 import io.carillon.pem.CertificateFile;
 import io.carillon.pem.LoadedCertificates;
 import io.carillon.pem.TlsIdentity;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,14 +25,41 @@ import java.util.stream.Stream;
  * The certificates of bridges, sinks and authentication services. These read their files for each
  * new connection, so here they are only validated and tracked.
  */
-public record OutboundCertificates(NodeCertificates all) {
-    public void watch(CarillonConfig config) {
-        for (BridgeConfig bridge : config.bridges().values()) {
-            bridge.remote().tls().ifPresent(tls -> watch("bridges." + bridge.name(), tls));
+public final class OutboundCertificates {
+    private final NodeCertificates all;
+    private final Map<String, RemoteTlsConfig> watched = new HashMap<>();
+
+    public OutboundCertificates(NodeCertificates all) {
+        this.all = all;
+    }
+
+    private synchronized void follow(Connectors connectors) {
+        Map<String, RemoteTlsConfig> wanted = new HashMap<>();
+        for (BridgeConfig bridge : connectors.bridges().configs()) {
+            bridge.remote().tls().ifPresent(tls -> wanted.put("bridges." + bridge.name(), tls));
         }
-        for (SinkConfig sink : config.sinks().values()) {
-            sink.login().tls().ifPresent(tls -> watch("sinks." + sink.name(), tls));
+        for (SinkConfig sink : connectors.sinks().configs()) {
+            sink.login().tls().ifPresent(tls -> wanted.put("sinks." + sink.name(), tls));
         }
+        watched.forEach(
+                (name, tls) -> {
+                    if (!tls.equals(wanted.get(name))) {
+                        all.unwatch(name + ".tls");
+                    }
+                });
+        wanted.forEach(
+                (name, tls) -> {
+                    if (!tls.equals(watched.get(name))) {
+                        watch(name, tls);
+                    }
+                });
+        watched.clear();
+        watched.putAll(wanted);
+    }
+
+    public void watch(CarillonConfig config, Connectors connectors) {
+        connectors.listen(() -> Thread.startVirtualThread(() -> follow(connectors))); // reads files
+        follow(connectors);
         config.auth().webhook().ifPresent(webhook -> watch("auth.http", webhook.service()));
         if (config.auth().jwt().flatMap(JwtConfig::keys).orElse(null)
                 instanceof JwtConfig.PublicKeys.Url url) {

@@ -7,17 +7,18 @@ import io.carillon.bridge.BridgeState;
 import io.carillon.metrics.MeterTable;
 import io.carillon.metrics.Table;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The numbers of each bridge; one that runs at another node has none here but zeros. */
 public final class BridgeMetrics {
     private BridgeMetrics() {}
 
-    public static Table table(Map<String, BridgeState> bridges) {
+    public static Table table(Supplier<Map<String, BridgeState>> bridges) {
         String messages =
                 "Messages forwarded: acknowledged by the receiving broker, or sent at QoS 0";
         String refused = "Messages dropped as too large or rejected by the receiving broker";
         String loops = "Messages dropped by bridge loop detection";
-        return new MeterTable<>("bridge", () -> bridges)
+        return new MeterTable<>("bridge", bridges)
                 .with(
                         GAUGE,
                         "bridge.connected",

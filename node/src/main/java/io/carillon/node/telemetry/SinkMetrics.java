@@ -8,13 +8,14 @@ import io.carillon.metrics.Table;
 import io.carillon.shard.api.SinkQueueInfo;
 import io.carillon.sink.SinkStatus;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The numbers of each sink, for the queues that this node leads. */
 public final class SinkMetrics {
     private SinkMetrics() {}
 
-    public static Table table(Map<String, SinkStatus> sinks) {
-        return new MeterTable<>("sink", () -> sinks)
+    public static Table table(Supplier<Map<String, SinkStatus>> sinks) {
+        return new MeterTable<>("sink", sinks)
                 .with(COUNTER, "sink.passed", "Messages written to the target", SinkStatus::passed)
                 .with(
                         COUNTER,

@@ -1,18 +1,11 @@
 package io.carillon.shard.api;
 
 import io.carillon.mqtt.packet.Topic;
-import io.carillon.record.Principal;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One queue of a sink. It is a durable session that never has a connection; what makes it a sink's
- * is kept as its user and groups, so that each leader treats it alike, whatever it is configured
- * for.
+ * One queue of a sink. It is a durable session that never has a connection. This state is stored
+ * with it, so that every leader treats it alike, whatever its configuration.
  *
  * @param index among the sink's queues, from 0 on
  * @param parallel how many of these there are
@@ -20,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param holdsBack true if publishers are refused at a full queue, false if the sink misses
  *     messages
  * @param written the position that the target last committed; 0 if unknown
+ * @param target identifies the target that {@code written} refers to; always 0 for a sink from a
+ *     file
+ * @param inStore whether this state is a row of the metadata store, which needs feature level 2
  */
 public record SinkSession(
         String sink,
@@ -28,16 +24,11 @@ public record SinkSession(
         String queueId,
         boolean holdsBack,
         boolean paused,
-        long written) {
+        long written,
+        int target,
+        boolean inStore) {
     /** Of client ids. */
     public static final String PREFIX = "$sink/";
-
-    private static final Pattern CLIENT_ID = Pattern.compile("\\$sink/([^/]+)/(\\d{1,3})");
-    private static final Pattern USER =
-            Pattern.compile("\\$sink/(\\p{XDigit}{16})/([1-9]\\d{0,2})");
-    private static final String HOLDS_BACK = "holds-back";
-    private static final String PAUSED = "paused";
-    private static final String WRITTEN = "written-";
 
     /** A queue of which nothing is written yet. */
     public SinkSession(
@@ -47,50 +38,15 @@ public record SinkSession(
             String queueId,
             boolean holdsBack,
             boolean paused) {
-        this(sink, index, parallel, queueId, holdsBack, paused, 0);
+        this(sink, index, parallel, queueId, holdsBack, paused, 0, 0, false);
     }
 
     public static String clientId(String sink, int index) {
         return PREFIX + sink + "/" + index;
     }
 
-    /** What a stored session says; null if it is no sink's. */
-    public static @Nullable SinkSession of(String clientId, Principal principal) {
-        Matcher id = CLIENT_ID.matcher(clientId);
-        Matcher user = USER.matcher(Objects.toString(principal.userName(), ""));
-        if (!id.matches() || !user.matches()) {
-            return null;
-        }
-        return new SinkSession(
-                id.group(1),
-                Integer.parseInt(id.group(2)),
-                Integer.parseInt(user.group(2)),
-                user.group(1),
-                principal.groups().contains(HOLDS_BACK),
-                principal.groups().contains(PAUSED),
-                principal.groups().stream()
-                        .filter(group -> group.matches(WRITTEN + "\\d{1,18}"))
-                        .mapToLong(group -> Long.parseLong(group.substring(WRITTEN.length())))
-                        .max()
-                        .orElse(0));
-    }
-
     public String clientId() {
         return clientId(sink, index);
-    }
-
-    public Principal principal() {
-        Set<String> groups = new HashSet<>();
-        if (holdsBack) {
-            groups.add(HOLDS_BACK);
-        }
-        if (paused) {
-            groups.add(PAUSED);
-        }
-        if (written > 0) {
-            groups.add(WRITTEN + written);
-        }
-        return new Principal(PREFIX + queueId + "/" + parallel, groups);
     }
 
     /** The queue that has a topic's messages. Fixed for ever, since their order rests on it. */
@@ -109,10 +65,17 @@ public record SinkSession(
     }
 
     public SinkSession with(boolean nowHoldsBack, boolean nowPaused) {
-        return new SinkSession(sink, index, parallel, queueId, nowHoldsBack, nowPaused, written);
+        return new SinkSession(
+                sink, index, parallel, queueId, nowHoldsBack, nowPaused, written, target, inStore);
     }
 
-    public SinkSession withWritten(long position) {
-        return new SinkSession(sink, index, parallel, queueId, holdsBack, paused, position);
+    public SinkSession withWritten(int toTarget, long position) {
+        return new SinkSession(
+                sink, index, parallel, queueId, holdsBack, paused, position, toTarget, inStore);
+    }
+
+    public SinkSession migrated() {
+        return new SinkSession(
+                sink, index, parallel, queueId, holdsBack, paused, written, target, true);
     }
 }

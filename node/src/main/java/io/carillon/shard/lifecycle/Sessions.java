@@ -14,6 +14,7 @@ import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
+import io.carillon.shard.state.SinkStates;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.will.ReplacedWills;
 import io.carillon.shard.will.StoredWills;
@@ -78,14 +79,18 @@ public final class Sessions {
 
     /** Stores a sink's session, and opens it if there is none. */
     public Client save(SinkSession sink) {
+        Principal owner = SinkStates.write(shard, sink);
         Client client = shard.clients().computeIfAbsent(sink.clientId(), Client::new);
         SinkQueue queue = client.sink();
         if (queue != null) {
             queue.session = sink;
-            give(client, sink.principal());
+            if (!sink.inStore() || !owner.equals(client.principal)) {
+                give(client, owner);
+            }
             return client;
         }
-        return openInternal(client.id, sink.principal());
+        shard.journal().flush(); // the new session reads its row
+        return openInternal(client.id, owner);
     }
 
     /** Opens a session of the broker's own, which never expires and never has a connection. */
@@ -447,7 +452,7 @@ public final class Sessions {
         publishWill(client);
         deadlines.set(client.id, Long.MAX_VALUE);
         shard.clients().remove(client.id);
-        sinks.remove(client);
+        SinkQueue sink = sinks.remove(client) ? client.sink() : null;
         DurableSession session = client.session;
         if (session != null) { // out of the trie, before anything may be refused
             client.session = null;
@@ -466,6 +471,7 @@ public final class Sessions {
         }
         if (session != null) {
             cleanup.clear(session);
+            SinkStates.delete(shard, sink);
         }
     }
 
@@ -547,7 +553,7 @@ public final class Sessions {
 
     private void host(Client client, DurableSession session) {
         client.session = session;
-        client.subscriber = new DurableSubscriber(shard.deliveryLoop(), client, session);
+        client.subscriber = new DurableSubscriber(shard, client, session);
         count++;
         shard.metrics().sessions.incrementAndGet();
         if (client.sink() != null) {

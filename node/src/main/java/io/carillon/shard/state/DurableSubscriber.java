@@ -14,14 +14,11 @@ public final class DurableSubscriber implements Subscriber {
     private volatile boolean online;
     private boolean left;
 
-    public DurableSubscriber(int deliveryLoop, Client client, DurableSession session) {
-        this.deliveryLoop = deliveryLoop;
+    public DurableSubscriber(ShardContext shard, Client client, DurableSession session) {
+        this.deliveryLoop = shard.deliveryLoop();
         this.client = client;
         this.session = session;
-        SinkSession stored =
-                client.id.startsWith(SinkSession.PREFIX)
-                        ? SinkSession.of(client.id, session.row().principal())
-                        : null;
+        SinkSession stored = SinkStates.read(shard, client.id, session.row().principal());
         this.sink = stored == null ? null : new SinkQueue(stored);
     }
 

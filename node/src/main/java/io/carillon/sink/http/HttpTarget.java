@@ -68,7 +68,7 @@ public final class HttpTarget implements SinkTarget {
 
     private void loadCredentials() throws IOException {
         requests = new HttpRequests(config, setup);
-        excerpts = new ResponseExcerpts(config.url(), setup.password());
+        excerpts = new ResponseExcerpts(config, setup.password(), setup.login().user());
     }
 
     @Override

@@ -3,11 +3,14 @@ package io.carillon.sink.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.config.schema.UrlSecrets;
+import io.carillon.config.sink.HttpConfig;
 import io.carillon.config.sink.UrlTemplate;
 import java.net.URLDecoder;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,7 +23,16 @@ final class ResponseExcerpts {
 
     private final List<String> secrets;
 
-    ResponseExcerpts(UrlTemplate url, Optional<String> password) {
+    ResponseExcerpts(HttpConfig config, Optional<String> password, Optional<String> user) {
+        UrlTemplate url = config.url();
+        Stream<String> headers =
+                config.headers().entrySet().stream()
+                        .filter(each -> HttpConfig.isSecretHeader(each.getKey()))
+                        .flatMap(each -> each.getValue().texts().stream())
+                        .filter(text -> text.length() >= SECRET_LENGTH_MIN);
+        Optional<String> basic =
+                user.flatMap(name -> password.map(text -> name + ":" + text))
+                        .map(pair -> Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
         Stream<String> parts =
                 Stream.concat(url.path().texts().stream(), url.query().texts().stream())
                         .flatMap(
@@ -31,7 +43,8 @@ final class ResponseExcerpts {
                         .flatMap(part -> Stream.of(part, decoded(part)))
                         .filter(part -> part.length() >= SECRET_LENGTH_MIN);
         secrets =
-                Stream.concat(parts, password.stream())
+                Stream.of(parts, headers, password.stream(), basic.stream())
+                        .flatMap(Function.identity())
                         .sorted(Comparator.comparingInt(String::length).reversed())
                         .toList();
     }

@@ -42,6 +42,9 @@ final class PostgresConnections {
                     "user",
                     URLDecoder.decode(authority.substring(0, at).replace("+", "%2B"), UTF_8));
         }
+        if (setup.login().isolated()) {
+            isolate(settings);
+        }
         setup.login().user().ifPresent(user -> settings.setProperty("user", user));
         setup.password().ifPresent(password -> settings.setProperty("password", password));
         setup.login().tls().ifPresent(tls -> PostgresTls.configure(tls, settings));
@@ -52,7 +55,7 @@ final class PostgresConnections {
                 (url.getRawQuery() == null ? "" : url.getRawQuery() + "&") + "prepareThreshold=0";
         String address = "jdbc:postgresql://" + authority.substring(at + 1) + path;
         // The driver logs a URL that it cannot parse, so it first gets one without the options.
-        if (Driver.parseURL(address, null) == null) {
+        if (Driver.parseURL(address, settings) == null) {
             throw new IOException(
                     setup.key("postgres.url") + " has an invalid port or database name");
         }
@@ -65,5 +68,16 @@ final class PostgresConnections {
                     new PostgresErrors(config, setup).describe(e).replace(options, UrlSecrets.MASK),
                     e);
         }
+    }
+
+    /** By default the driver uses ~/.pgpass, the keys in ~/.postgresql and Kerberos tickets. */
+    private static void isolate(Properties settings) {
+        settings.setProperty("password", "");
+        settings.setProperty(
+                "sslfactory",
+                "org.postgresql.ssl.NonValidatingFactory"); // as for sslmode=prefer; tls.* replaces
+        // it
+        settings.setProperty("gssEncMode", "disable");
+        settings.setProperty("jaasLogin", "false");
     }
 }

@@ -123,7 +123,7 @@ final class BanCommand {
         }
     }
 
-    private static Duration duration(String text) {
+    static Duration duration(String text) {
         try {
             String upper = text.toUpperCase(Locale.ROOT);
             return Duration.parse(upper.endsWith("D") ? "P" + upper : "PT" + upper);

@@ -1,20 +1,28 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.cli.manifest.ConnectorCalls;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
 import io.carillon.api.v1.Bridge;
 import io.carillon.api.v1.BridgeServiceGrpc;
+import io.carillon.api.v1.CheckBridgeRequest;
+import io.carillon.api.v1.ConnectorCheck;
+import io.carillon.api.v1.ConnectorName;
+import io.carillon.api.v1.ConnectorServiceGrpc;
 import io.carillon.api.v1.ListBridgesRequest;
 import io.carillon.api.v1.ListBridgesResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.Parameters;
 
 /** Bridges to other brokers. */
 @Command(name = "bridge", description = "Manages bridges to other brokers.")
-final class BridgeCommand {
-    @ParentCommand Carillonctl ctl;
+final class BridgeCommand extends ConnectorCommand {
+    @Override
+    ConnectorCalls calls() {
+        return ConnectorCalls.bridges(ctl.calls());
+    }
 
     @Command(
             description = {
@@ -52,15 +60,47 @@ final class BridgeCommand {
                                 bridge.getProblem());
                     }
                     if (table.isEmpty() && ctl.out().isForPeople()) {
-                        ctl.out()
-                                .note(
-                                        "No bridges. Define one with bridges.NAME in the configuration.");
+                        ctl.out().note("No bridges. Define one with carillonctl bridge create.");
                     }
                     ctl.out().show(found, table);
                 });
     }
 
+    @Command(
+            description = "Disconnects a bridge. Outgoing messages are queued until it is resumed.")
+    void pause(@Parameters(paramLabel = "NAME") String name) {
+        report(
+                stub().pauseBridge(ConnectorName.newBuilder().setName(name).build()),
+                "Bridge " + name + " is paused.");
+    }
+
+    @Command(description = "Resumes a paused bridge.")
+    void resume(@Parameters(paramLabel = "NAME") String name) {
+        report(
+                stub().resumeBridge(ConnectorName.newBuilder().setName(name).build()),
+                "Bridge " + name + " is resumed.");
+    }
+
+    @Command(
+            description =
+                    "Connects to the remote broker under a separate client ID and shows the outcome.")
+    void test(@Parameters(paramLabel = "NAME") String name) {
+        ConnectorCheck check =
+                stub().checkBridge(CheckBridgeRequest.newBuilder().setName(name).build());
+        ctl.out()
+                .done(
+                        check,
+                        Cell.printable(check.getAnswer()) + " in " + check.getMillis() + " ms.");
+    }
+
+    private ConnectorServiceGrpc.ConnectorServiceBlockingStub stub() {
+        return ConnectorServiceGrpc.newBlockingStub(ctl.calls());
+    }
+
     private static Cell state(Bridge bridge) {
+        if (bridge.getPaused()) {
+            return Cell.notable("paused");
+        }
         return bridge.getConnected() ? Cell.good("connected") : Cell.bad("not connected");
     }
 }

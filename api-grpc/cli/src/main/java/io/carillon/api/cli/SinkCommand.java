@@ -3,6 +3,7 @@ package io.carillon.api.cli;
 import com.google.protobuf.ByteString;
 import io.carillon.api.InternalSessions;
 import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.manifest.ConnectorCalls;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.cli.output.Texts;
@@ -27,15 +28,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Commands for sinks. */
 @Command(
         name = "sink",
         description = "Manages sinks to Kafka, PostgreSQL and HTTP endpoints.",
         subcommands = DeadLetterCommand.class)
-final class SinkCommand {
-    @ParentCommand Carillonctl ctl;
+final class SinkCommand extends ConnectorCommand {
+    @Override
+    ConnectorCalls calls() {
+        return ConnectorCalls.sinks(ctl.calls());
+    }
 
     @Command(description = "Lists sinks with their state, backlog and last error.")
     void list(@Mixin WatchOptions look) {
@@ -65,8 +68,7 @@ final class SinkCommand {
                                 sink.getProblem());
                     }
                     if (table.isEmpty() && ctl.out().isForPeople()) {
-                        ctl.out()
-                                .note("No sinks. Define one with sinks.NAME in the configuration.");
+                        ctl.out().note("No sinks. Define one with carillonctl sink create.");
                     }
                     ctl.out().show(found, table);
                 });

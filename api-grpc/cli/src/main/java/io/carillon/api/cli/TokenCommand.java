@@ -3,9 +3,21 @@ package io.carillon.api.cli;
 import io.carillon.api.access.Role;
 import io.carillon.api.access.TokenFile;
 import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.output.Cell;
+import io.carillon.api.cli.output.Table;
+import io.carillon.api.cli.output.Texts;
+import io.carillon.api.v1.ApiToken;
+import io.carillon.api.v1.ListTokensRequest;
+import io.carillon.api.v1.ListTokensResponse;
+import io.carillon.api.v1.PutTokenRequest;
+import io.carillon.api.v1.PutTokenResponse;
+import io.carillon.api.v1.RevokeTokenRequest;
+import io.carillon.api.v1.TokenServiceGrpc;
 import java.security.SecureRandom;
 import java.util.Base64;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
@@ -40,5 +52,80 @@ final class TokenCommand {
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
         ctl.out().raw(token + System.lineSeparator());
         ctl.out().note(name + " " + role + " " + TokenFile.sha256(token));
+    }
+
+    @Command(
+            description =
+                    "Creates an API token that is valid on every node, and prints its secret once.")
+    void issue(
+            @Parameters(index = "0", paramLabel = "NAME", description = "Token name.") String name,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "ROLE",
+                            description = "read, operate, admin or publish.")
+                    String role,
+            @Option(
+                            names = "--user",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "For the role publish: the user whose ACL applies.")
+                    String user,
+            @Option(
+                            names = "--ttl",
+                            paramLabel = "TIME",
+                            description = "Lifetime, such as 12h or 90d (default: no expiry).")
+                    @Nullable String ttl,
+            @Option(
+                            names = "--description",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "Shown by `token list`.")
+                    String description) {
+        PutTokenRequest.Builder request =
+                PutTokenRequest.newBuilder()
+                        .setName(name)
+                        .setRole(role)
+                        .setUser(user)
+                        .setDescription(description);
+        if (ttl != null) {
+            request.getTtlBuilder().setSeconds(BanCommand.duration(ttl).toSeconds());
+        }
+        PutTokenResponse issued = stub().createToken(request.build());
+        ctl.out().done(issued, issued.getSecret());
+        ctl.out().note("Store this token now; it cannot be shown again.");
+    }
+
+    @Command(description = "Lists the issued API tokens.")
+    void list() {
+        ListTokensResponse found = stub().listTokens(ListTokensRequest.getDefaultInstance());
+        Table table =
+                new Table("!TOKEN", "ROLE", "USER", "EXPIRES", "-CREATED", "-BY", "DESCRIPTION");
+        for (ApiToken token : found.getTokensList()) {
+            String expires = token.hasExpires() ? Texts.time(token.getExpires()) : "never";
+            table.row(
+                    token.getName(),
+                    token.getRole(),
+                    token.getUser(),
+                    token.getExpired() ? Cell.bad("expired") : expires,
+                    Texts.time(token.getCreated()),
+                    token.getCreatedBy(),
+                    token.getDescription());
+        }
+        if (table.isEmpty() && ctl.out().isForPeople()) {
+            ctl.out().note("No API tokens. Create one with carillonctl token issue.");
+        }
+        ctl.out().show(found, table);
+    }
+
+    @Command(description = "Revokes an issued API token on every node.")
+    void revoke(@Parameters(paramLabel = "NAME") String name) {
+        ctl.out()
+                .done(
+                        stub().revokeToken(RevokeTokenRequest.newBuilder().setName(name).build()),
+                        "Token " + name + " is revoked.");
+    }
+
+    private TokenServiceGrpc.TokenServiceBlockingStub stub() {
+        return TokenServiceGrpc.newBlockingStub(ctl.calls());
     }
 }

@@ -90,6 +90,9 @@ final class FullAnswers implements AutoCloseable {
     }
 
     private static DynamicMessage full(Descriptor type) {
+        if (type.getFullName().equals("google.protobuf.Struct")) {
+            return DynamicMessage.getDefaultInstance(type); // it has no fixed fields
+        }
         if (!type.getRealOneofs().isEmpty()) {
             throw new IllegalStateException(
                     type.getFullName() + " has a oneof: answer once for each of its fields");

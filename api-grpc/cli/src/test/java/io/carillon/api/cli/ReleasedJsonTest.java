@@ -94,6 +94,9 @@ final class ReleasedJsonTest {
                 words.add(option.longestName() + (valued ? "=" + FullAnswers.VALUE : ""));
             }
         }
+        if (command.name().equals("export")) {
+            words.add("--only=tokens,sinks,bridges"); // FullAnswers has no last page
+        }
         words.addAll(List.of("--output=json", "--address=" + address));
         command.positionalParameters()
                 .forEach(

@@ -1,0 +1,83 @@
+package io.carillon.admin.connector;
+
+import com.google.rpc.Code;
+import io.carillon.admin.reply.Await;
+import io.carillon.admin.reply.Handlers;
+import io.carillon.api.Refused;
+import io.carillon.api.between.ConnectorQueues;
+import io.carillon.api.between.ConnectorStep;
+import io.carillon.bridge.Bridges;
+import io.carillon.connector.ConnectorKind;
+import io.carillon.connector.Connectors;
+import io.carillon.connector.Definition;
+import io.carillon.connector.Definitions;
+import io.carillon.shard.SinkQueues;
+import io.carillon.shard.api.SinkQueueInfo;
+import io.carillon.sink.Sinks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** This node's part in a change of a sink or bridge. Calls block. */
+public record ConnectorSteps(
+        Connectors connectors, Sinks sinks, Bridges bridges, SinkQueues queues) {
+    /** Less than the requesting node waits. */
+    private static final long APPLY_MILLIS_MAX = 4_000;
+
+    public void register(Handlers handlers) {
+        handlers.on(ConnectorStep.class, this::run);
+    }
+
+    private ConnectorQueues run(ConnectorStep step) throws Refused {
+        String name = step.getName();
+        boolean isSink = step.getKind().equals(ConnectorKind.SINK.noun());
+        Definitions<?> definitions = isSink ? connectors.sinks() : connectors.bridges();
+        if (step.getAction() != ConnectorStep.Action.INSPECT) {
+            requireApplied(
+                    isSink
+                            ? sinks.applied(name, APPLY_MILLIS_MAX)
+                            : bridges.applied(name).thenApply(_ -> true));
+        }
+        Definition<?> defined = definitions.all().get(name);
+        ConnectorQueues.Builder found =
+                ConnectorQueues.newBuilder().setReadOnly(defined != null && defined.isReadOnly());
+        List<String> led = isSink ? inspectSink(name, found) : inspectBridge(name, found);
+        if (step.getAction() == ConnectorStep.Action.DELETE_QUEUES) {
+            for (String clientId : led) {
+                requireApplied(queues.delete(clientId, () -> !definitions.all().containsKey(name)));
+            }
+        }
+        return found.setQueues(led.size()).build();
+    }
+
+    private List<String> inspectSink(String name, ConnectorQueues.Builder found) throws Refused {
+        List<String> led = new ArrayList<>();
+        for (SinkQueueInfo queue : Await.answer(queues.describe())) {
+            if (queue.session().sink().equals(name)) {
+                led.add(queue.session().clientId());
+                found.setParallel(queue.session().parallel())
+                        .setMessages(
+                                found.getMessages()
+                                        + queue.messages()
+                                        + queue.deadLetters().messages());
+            }
+        }
+        return led;
+    }
+
+    private List<String> inspectBridge(String name, ConnectorQueues.Builder found) throws Refused {
+        String clientId = Bridges.sessionId(name);
+        if (!Await.answer(queues.leads(clientId))) {
+            return List.of();
+        }
+        Await.answer(queues.backlog(clientId))
+                .ifPresent(messages -> found.setParallel(1).setMessages(messages));
+        return List.of(clientId);
+    }
+
+    private static void requireApplied(CompletableFuture<Boolean> applied) throws Refused {
+        if (!Await.answer(applied)) {
+            throw new Refused(Code.UNAVAILABLE, "the change is not in effect on this node yet");
+        }
+    }
+}

@@ -1,0 +1,260 @@
+package io.carillon.admin.connector;
+
+import com.google.protobuf.Struct;
+import com.google.rpc.Code;
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.api.between.ConnectorQueues;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.v1.Connector;
+import io.carillon.api.v1.ConnectorChange;
+import io.carillon.api.v1.ConnectorKey;
+import io.carillon.api.v1.DeleteConnectorRequest;
+import io.carillon.api.v1.PutConnectorRequest;
+import io.carillon.config.schema.KeyTable;
+import io.carillon.config.schema.Types;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.connector.ConnectorKind;
+import io.carillon.connector.Definition;
+import io.carillon.connector.Definitions;
+import io.carillon.connector.InvalidDefinition;
+import io.carillon.connector.Secrets;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+import io.carillon.metadata.MetadataWrite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Reads, validates and commits the definitions of one kind. Calls block. */
+final class DefinitionEditor<C> {
+    /** Each has threads and connections. */
+    private static final int DEFINITIONS_MAX = 256;
+
+    private final Definitions<C> definitions;
+    private final ConnectorKind<C> kind;
+    private final ConfigTrees trees;
+    private final MetadataStore store;
+    private final NodeFanOut nodes;
+
+    DefinitionEditor(Definitions<C> definitions, MetadataStore store, NodeFanOut nodes) {
+        this.definitions = definitions;
+        this.kind = definitions.kind();
+        this.trees = new ConfigTrees(kind);
+        this.store = store;
+        this.nodes = nodes;
+    }
+
+    List<Connector> list() {
+        return definitions.all().values().stream().map(trees::describe).toList();
+    }
+
+    List<ConnectorKey> keys() {
+        return trees.keys();
+    }
+
+    Connector get(String name) throws Refused {
+        return trees.describe(find(name));
+    }
+
+    Definition<C> find(String name) throws Refused {
+        return Optional.ofNullable(definitions.all().get(name)).orElseThrow(() -> notFound(name));
+    }
+
+    /** What a put would define. Never uses the secrets of a read-only definition. */
+    C proposed(String name, Struct config) throws Refused {
+        return validate(name, config, row(name).flatMap(definitions::parse).orElse(null), false)
+                .config();
+    }
+
+    ConnectorChange put(PutConnectorRequest request, boolean isPatch) throws Refused {
+        String name = request.getName();
+        Optional<MetadataRow> row = row(name);
+        Rollout rollout = new Rollout(nodes, kind, name);
+        ConnectorQueues queues = rollout.inspect();
+        if (isReadOnly(name, queues)) {
+            throw readOnly(name);
+        }
+        if (isPatch && row.isEmpty()) {
+            throw notFound(name);
+        }
+        if (request.hasIfRevision()) {
+            requireRevision(name, row, request.getIfRevision());
+        }
+        if (row.isEmpty() && store.local(kind.table()).size() >= DEFINITIONS_MAX) {
+            throw new Refused(
+                    Code.RESOURCE_EXHAUSTED,
+                    "there are already %d %ss; delete one first"
+                            .formatted(DEFINITIONS_MAX, kind.noun()));
+        }
+        Definition<C> stored = row.flatMap(definitions::parse).orElse(null);
+        Definition<C> next = validate(name, request.getConfig(), stored, isPatch);
+        requireSameParallel(next, stored, queues);
+
+        Set<String> changed =
+                changedKeys(stored == null ? Map.of() : stored.settings(), next.settings());
+        ConnectorChange.Builder change =
+                ConnectorChange.newBuilder().setCreated(row.isEmpty()).addAllChangedKeys(changed);
+        long revision = revision(row);
+        if (!request.getDryRun() && !changed.isEmpty()) {
+            MetadataStore.Commit commit =
+                    MetadataCalls.await(
+                            store.commit(
+                                    MetadataWrite.put(
+                                                    kind.table(),
+                                                    name,
+                                                    Definition.encode(next.settings()))
+                                            .ifRevision(revision)));
+            revision = commit.revision();
+            change.addAllPendingNodes(rollout.await(commit.laggingNodes()));
+        }
+        return change.setConnector(trees.describe(next).toBuilder().setRevision(revision)).build();
+    }
+
+    /**
+     * Also removes queues that were left behind without a definition.
+     *
+     * @param related tables whose row of that name is deleted with it
+     */
+    ConnectorChange delete(DeleteConnectorRequest request, List<MetadataTable> related)
+            throws Refused {
+        String name = request.getName();
+        Optional<MetadataRow> row = row(name);
+        Rollout rollout = new Rollout(nodes, kind, name);
+        ConnectorQueues queues = rollout.inspect();
+        boolean overridden = isReadOnly(name, queues);
+        if (row.isEmpty() && (overridden || queues.getParallel() == 0)) {
+            throw overridden ? readOnly(name) : notFound(name);
+        }
+        if (request.hasIfRevision()) {
+            requireRevision(name, row, request.getIfRevision());
+        }
+        int expected = row.isEmpty() ? queues.getQueues() : Math.max(1, queues.getParallel());
+        if (!request.getForce() && !overridden) {
+            requireEmpty(name, queues, expected);
+        }
+        if (request.getDryRun()) {
+            return ConnectorChange.getDefaultInstance();
+        }
+        List<MetadataWrite> writes = new ArrayList<>();
+        writes.add(MetadataWrite.delete(kind.table(), name).ifRevision(revision(row)));
+        related.forEach(table -> writes.add(MetadataWrite.delete(table, name)));
+        MetadataStore.Commit commit = MetadataCalls.await(store.commit(writes));
+        if (!overridden) {
+            rollout.deleteQueues(expected);
+        }
+        return ConnectorChange.newBuilder().addAllPendingNodes(commit.laggingNodes()).build();
+    }
+
+    private Definition<C> validate(
+            String name, Struct config, @Nullable Definition<C> stored, boolean isPatch)
+            throws Refused {
+        try {
+            Map<String, String> base =
+                    isPatch && stored != null ? Secrets.mask(kind, stored) : Map.of();
+            Map<String, String> settings = Secrets.restore(kind, trees.merge(base, config), stored);
+            C parsed = definitions.reader().read(name, settings);
+            definitions.reader().checkFiles(settings);
+            return new Definition<>(name, settings, MetadataWrite.ANY, parsed);
+        } catch (InvalidDefinition e) {
+            throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<MetadataRow> row(String name) throws Refused {
+        if (!KeyTable.NAME.matcher(name).matches()) {
+            throw new Refused(
+                    Code.INVALID_ARGUMENT,
+                    Types.quote(name)
+                            + " is not a valid name; use up to 32 lower-case letters, digits and dashes, starting with a letter");
+        }
+        MetadataCalls.require(store.features(), FeatureLevel.V2, "managing a " + kind.noun());
+        return MetadataCalls.await(store.get(kind.table(), name));
+    }
+
+    private static long revision(Optional<MetadataRow> row) {
+        return row.map(MetadataRow::revision).orElse(MetadataWrite.ABSENT);
+    }
+
+    private static Set<String> changedKeys(Map<String, String> before, Map<String, String> after) {
+        Set<String> keys = new TreeSet<>(before.keySet());
+        keys.addAll(after.keySet());
+        keys.removeIf(key -> Objects.equals(before.get(key), after.get(key)));
+        return keys;
+    }
+
+    private boolean isReadOnly(String name, ConnectorQueues queues) {
+        Definition<C> here = definitions.all().get(name);
+        return queues.getReadOnly() || (here != null && here.isReadOnly());
+    }
+
+    private void requireRevision(String name, Optional<MetadataRow> row, long expected)
+            throws Refused {
+        if (expected == revision(row)) {
+            return;
+        }
+        throw expected == MetadataWrite.ABSENT
+                ? new Refused(
+                        Code.ALREADY_EXISTS,
+                        "%s %s already exists; update it or choose another name"
+                                .formatted(kind.noun(), name))
+                : new Refused(
+                        Code.ABORTED,
+                        "%s %s has changed since revision %d; read it again and retry"
+                                .formatted(kind.noun(), name, expected));
+    }
+
+    /** Topics are hashed to queues, so another count would reorder their messages. */
+    private void requireSameParallel(
+            Definition<C> next, @Nullable Definition<C> stored, ConnectorQueues queues)
+            throws Refused {
+        int existing =
+                stored != null && stored.config() instanceof SinkConfig before
+                        ? before.parallel()
+                        : queues.getParallel();
+        if (next.config() instanceof SinkConfig sink
+                && existing != 0
+                && existing != sink.parallel()) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "parallel is fixed at %d for sink %s; keep that value or create a sink with another name"
+                            .formatted(existing, sink.name()));
+        }
+    }
+
+    private void requireEmpty(String name, ConnectorQueues queues, int expected) throws Refused {
+        if (queues.getMessages() > 0) {
+            throw new Refused(
+                    Code.FAILED_PRECONDITION,
+                    "%s %s has %d undelivered messages; let it drain, or use force to discard them"
+                            .formatted(kind.noun(), name, queues.getMessages()));
+        }
+        if (queues.getQueues() < expected) {
+            throw new Refused(
+                    Code.UNAVAILABLE,
+                    "a queue of %s %s has no leader, so its backlog is unknown; try again"
+                            .formatted(kind.noun(), name));
+        }
+    }
+
+    private Refused readOnly(String name) {
+        return new Refused(
+                Code.FAILED_PRECONDITION,
+                "%s %s is defined in a node's configuration and is read-only in the API; change it there"
+                        .formatted(kind.noun(), name));
+    }
+
+    private Refused notFound(String name) {
+        return new Refused(
+                Code.NOT_FOUND,
+                "there is no %s %s; there are %s"
+                        .formatted(kind.noun(), Types.quote(name), definitions.all().keySet()));
+    }
+}

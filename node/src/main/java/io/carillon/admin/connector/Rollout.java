@@ -1,0 +1,66 @@
+package io.carillon.admin.connector;
+
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.between.ConnectorQueues;
+import io.carillon.api.between.ConnectorStep;
+import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.connector.ConnectorKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Runs the {@link ConnectorSteps} for one sink or bridge on all nodes. Calls block. */
+record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
+    /** The sum over the nodes that respond. */
+    ConnectorQueues inspect() {
+        return sum(nodes.ask(step(ConnectorStep.Action.INSPECT)).answers().values());
+    }
+
+    /** Returns the nodes on which the change is not known to be in effect. */
+    Set<String> await(List<String> lagging) {
+        Set<String> pending = new TreeSet<>(lagging);
+        pending.addAll(nodes.ask(step(ConnectorStep.Action.AWAIT)).refusals().keySet());
+        return pending;
+    }
+
+    /** Retries briefly while a queue is between two leaders. */
+    void deleteQueues(int expected) throws Refused {
+        AtomicInteger deleted = new AtomicInteger();
+        var _ =
+                nodes.askWhile(
+                        step(ConnectorStep.Action.DELETE_QUEUES),
+                        responses ->
+                                deleted.addAndGet(sum(responses.answers().values()).getQueues())
+                                        < expected);
+        if (deleted.get() < expected) {
+            throw new Refused(
+                    Code.UNAVAILABLE,
+                    "%s %s is deleted, but only %d of its %d queues could be removed; delete it again when all shards have a leader"
+                            .formatted(kind.noun(), name, deleted.get(), expected));
+        }
+    }
+
+    private ConnectorStep step(ConnectorStep.Action action) {
+        return ConnectorStep.newBuilder()
+                .setKind(kind.noun())
+                .setName(name)
+                .setAction(action)
+                .build();
+    }
+
+    private static ConnectorQueues sum(Collection<NodeAnswer> responses) {
+        ConnectorQueues.Builder sum = ConnectorQueues.newBuilder();
+        for (NodeAnswer response : responses) {
+            ConnectorQueues part = response.getConnectorQueues();
+            sum.setReadOnly(sum.getReadOnly() || part.getReadOnly())
+                    .setQueues(sum.getQueues() + part.getQueues())
+                    .setParallel(Math.max(sum.getParallel(), part.getParallel()))
+                    .setMessages(sum.getMessages() + part.getMessages());
+        }
+        return sum.build();
+    }
+}

@@ -1,0 +1,99 @@
+package io.carillon.admin.token;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.Timestamps;
+import com.google.rpc.Code;
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.api.access.ApiTokens;
+import io.carillon.api.access.Role;
+import io.carillon.api.between.StoredToken;
+import io.carillon.api.v1.ApiToken;
+import io.carillon.loop.AnyThread;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Verifies API tokens against this node's copy of the store. */
+@AnyThread
+public final class StoredTokens implements ApiTokens {
+    static final MetadataTable TABLE = MetadataTable.global("api-tokens");
+    static final int FORMAT = 1;
+
+    private final MetadataStore store;
+    private final InstantSource clock;
+    private final Map<String, String> digestByName = new ConcurrentHashMap<>();
+    private final Map<String, String> nameByDigest = new ConcurrentHashMap<>();
+
+    public StoredTokens(MetadataStore store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
+        store.watch(TABLE, names -> names.forEach(this::index));
+    }
+
+    private void index(String name) {
+        String digest =
+                Optional.ofNullable(store.local(TABLE).get(name))
+                        .map(row -> decode(row).getSha256())
+                        .orElse(null);
+        String before = digest == null ? digestByName.remove(name) : digestByName.put(name, digest);
+        if (before != null && !before.equals(digest)) {
+            nameByDigest.remove(before, name);
+        }
+        if (digest != null) {
+            nameByDigest.put(digest, name);
+        }
+    }
+
+    @Override
+    public Optional<Holder> find(String sha256) throws Refused {
+        String name = nameByDigest.get(sha256);
+        if (name == null) {
+            return Optional.empty();
+        }
+        Optional<MetadataRow> row =
+                store.isCurrent()
+                        ? Optional.ofNullable(store.local(TABLE).get(name))
+                        : MetadataCalls.await(store.get(TABLE, name));
+        Optional<ApiToken> token =
+                row.map(StoredTokens::decode)
+                        .filter(each -> each.getSha256().equals(sha256))
+                        .map(StoredToken::getToken);
+        if (token.isPresent() && isExpired(token.get(), clock)) {
+            throw new Refused(
+                    Code.UNAUTHENTICATED,
+                    "the token %s expired at %s; ask an admin for a new one"
+                            .formatted(name, Timestamps.toString(token.get().getExpires())));
+        }
+        return token.flatMap(
+                each -> role(each.getRole()).map(role -> new Holder(name, role, each.getUser())));
+    }
+
+    static Optional<Role> role(String word) {
+        return word.equals(Role.PUBLISH.toString()) ? Optional.of(Role.PUBLISH) : Role.of(word);
+    }
+
+    static boolean isExpired(ApiToken token, InstantSource clock) {
+        return token.hasExpires() && Timestamps.toMillis(token.getExpires()) <= clock.millis();
+    }
+
+    /** An unreadable row matches no secret, but can be listed and revoked. */
+    static StoredToken decode(MetadataRow row) {
+        try {
+            StoredToken stored = StoredToken.parseFrom(row.value());
+            return stored.getFormat() == FORMAT ? stored : unreadable(row);
+        } catch (InvalidProtocolBufferException _) {
+            return unreadable(row);
+        }
+    }
+
+    private static StoredToken unreadable(MetadataRow row) {
+        return StoredToken.newBuilder()
+                .setToken(ApiToken.newBuilder().setName(row.key()).setDescription("unreadable"))
+                .build();
+    }
+}

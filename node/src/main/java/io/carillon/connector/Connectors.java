@@ -1,0 +1,34 @@
+package io.carillon.connector;
+
+import io.carillon.config.EffectiveConfig;
+import io.carillon.config.bridge.BridgeConfig;
+import io.carillon.config.sink.SinkConfig;
+import io.carillon.loop.AnyThread;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+
+/** All definitions of sinks and bridges. */
+@AnyThread
+public record Connectors(
+        Definitions<SinkConfig> sinks, Definitions<BridgeConfig> bridges, MetadataStore store) {
+    /** Has a row for each paused bridge. */
+    public static final MetadataTable PAUSED_BRIDGES = MetadataTable.global("paused-bridges");
+
+    public static Connectors open(EffectiveConfig node, MetadataStore store) {
+        return new Connectors(
+                new Definitions<>(ConnectorKind.SINK, node.config().sinks(), node.values(), store),
+                new Definitions<>(
+                        ConnectorKind.BRIDGE, node.config().bridges(), node.values(), store),
+                store);
+    }
+
+    public boolean isPaused(String bridge) {
+        return store.local(PAUSED_BRIDGES).containsKey(bridge);
+    }
+
+    /** The listener runs after each change of a definition and must not block. */
+    public void listen(Runnable listener) {
+        sinks.listen(listener);
+        bridges.listen(listener);
+    }
+}

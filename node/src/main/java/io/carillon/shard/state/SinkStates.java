@@ -1,0 +1,135 @@
+package io.carillon.shard.state;
+
+import io.carillon.metadata.store.LeaderRows;
+import io.carillon.record.Principal;
+import io.carillon.shard.api.SinkSession;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the state of sink queues: in a metadata row of the queue's shard, or at feature level 1
+ * packed into the session's user name and groups. The session's owner shows which.
+ */
+public final class SinkStates {
+    private static final LeaderRows ROWS = new LeaderRows("sink-queues");
+    private static final Principal OWNER = new Principal("$sink", Set.of());
+    private static final byte FORMAT = 1;
+    private static final int ROW_BYTES = 27;
+
+    private static final Pattern CLIENT_ID = Pattern.compile("\\$sink/([^/]+)/(\\d{1,3})");
+    private static final Pattern PACKED_USER =
+            Pattern.compile("\\$sink/(\\p{XDigit}{16})/([1-9]\\d{0,2})");
+    private static final String HOLDS_BACK = "holds-back";
+    private static final String PAUSED = "paused";
+    private static final String WRITTEN = "written-";
+
+    private SinkStates() {}
+
+    /** Null if the session is not a sink's queue. */
+    public static @Nullable SinkSession read(ShardContext shard, String clientId, Principal owner) {
+        if (!clientId.startsWith(SinkSession.PREFIX)) {
+            return null;
+        }
+        Matcher id = CLIENT_ID.matcher(clientId);
+        if (!id.matches()) {
+            return null;
+        }
+        int index = Integer.parseInt(id.group(2));
+        if (!owner.equals(OWNER)) {
+            return unpack(id.group(1), index, owner);
+        }
+        byte[] row = ROWS.get(shard.store(), shard.number(), clientId);
+        return row == null || row.length < ROW_BYTES || row[0] != FORMAT
+                ? null
+                : decode(id.group(1), index, ByteBuffer.wrap(row).position(1));
+    }
+
+    /** True for a migrated queue whose row is corrupt or of an unknown format. */
+    public static boolean isUnreadable(Client client) {
+        return client.session != null && client.sink() == null && client.principal.equals(OWNER);
+    }
+
+    /** Appends the row, if it has one. Returns the owner that the session must have. */
+    public static Principal write(ShardContext shard, SinkSession sink) {
+        if (!sink.inStore()) {
+            return pack(sink);
+        }
+        shard.journal().append(ROWS.write(shard.number(), sink.clientId(), encode(sink)));
+        return OWNER;
+    }
+
+    public static void delete(ShardContext shard, @Nullable SinkQueue queue) {
+        if (queue != null && queue.session.inStore() && shard.journal().isOpen()) {
+            shard.journal().append(ROWS.write(shard.number(), queue.session.clientId(), null));
+        }
+    }
+
+    private static byte[] encode(SinkSession sink) {
+        return ByteBuffer.allocate(ROW_BYTES)
+                .put(FORMAT)
+                .putInt(sink.parallel())
+                .putLong(HexFormat.fromHexDigitsToLong(sink.queueId()))
+                .put((byte) (sink.holdsBack() ? 1 : 0))
+                .put((byte) (sink.paused() ? 1 : 0))
+                .putLong(sink.written())
+                .putInt(sink.target())
+                .array();
+    }
+
+    private static SinkSession decode(String sink, int index, ByteBuffer row) {
+        return new SinkSession(
+                sink,
+                index,
+                row.getInt(),
+                HexFormat.of().toHexDigits(row.getLong()),
+                row.get() == 1,
+                row.get() == 1,
+                row.getLong(),
+                row.getInt(),
+                true);
+    }
+
+    private static Principal pack(SinkSession sink) {
+        Set<String> groups = new HashSet<>();
+        if (sink.holdsBack()) {
+            groups.add(HOLDS_BACK);
+        }
+        if (sink.paused()) {
+            groups.add(PAUSED);
+        }
+        if (sink.written() > 0) {
+            groups.add(WRITTEN + sink.written());
+        }
+        return new Principal(SinkSession.PREFIX + sink.queueId() + "/" + sink.parallel(), groups);
+    }
+
+    private static @Nullable SinkSession unpack(String sink, int index, Principal owner) {
+        Matcher user = PACKED_USER.matcher(Objects.toString(owner.userName(), ""));
+        if (!user.matches()) {
+            return null;
+        }
+        Set<String> groups = owner.groups();
+        long written =
+                groups.stream()
+                        .filter(group -> group.matches(WRITTEN + "\\d{1,18}"))
+                        .mapToLong(group -> Long.parseLong(group.substring(WRITTEN.length())))
+                        .max()
+                        .orElse(0);
+        return new SinkSession(
+                sink,
+                index,
+                Integer.parseInt(user.group(2)),
+                user.group(1),
+                groups.contains(HOLDS_BACK),
+                groups.contains(PAUSED),
+                written,
+                0,
+                false);
+    }
+}
