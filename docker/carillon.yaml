@@ -1,5 +1,5 @@
-# Where a node in a container listens and keeps its data. Every other key has its default; all are in
-# /opt/carillon/conf/carillon.yaml, and each can be a variable, too: CARILLON_AUTH_ALLOWANONYMOUS.
+# Bind addresses and data directory for a container. All other keys keep their defaults, which are listed in
+# /opt/carillon/conf/carillon.yaml. Each is also an environment variable, such as CARILLON_AUTH_ALLOWANONYMOUS.
 node:
   dataDir: /var/lib/carillon
 listeners:

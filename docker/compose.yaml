@@ -1,18 +1,18 @@
-# Three nodes, Prometheus and Grafana on this machine. In the project's folder:
+# Three nodes, Prometheus and Grafana on this machine. From the project root:
 #   docker compose -f docker/compose.yaml up --build --wait
 # or with podman-compose, which has no --wait, and in version 1.0 reads neither name nor stop_grace_period:
 #   podman-compose -p carillon -f docker/compose.yaml up --build -d
 #   until podman exec carillon_n1_1 health; do sleep 1; done
 #   podman-compose -p carillon -f docker/compose.yaml down -t 40
 # MQTT is then at ports 1883, 1884 and 1885, Grafana at http://localhost:3000, Prometheus at 9090.
-# Anybody who reaches these ports may connect: it is for trying things out, and they are for this machine.
+# For evaluation only: anonymous clients are accepted, so the ports are published on this machine only.
 name: carillon
 
 x-node: &node
   image: carillon
   build: {context: .., dockerfile: docker/Dockerfile}
   restart: unless-stopped
-  # Longer than node.shutdownTimeout, in which a node hands its shards on.
+  # Longer than node.shutdownTimeout, so that a node can transfer its shard leadership.
   stop_grace_period: 40s
   mem_limit: 1g
   read_only: true
@@ -67,7 +67,7 @@ services:
   grafana:
     image: ${GRAFANA_IMAGE:-docker.io/grafana/grafana:12.1.0@sha256:6ac590e7cabc2fbe8d7b8fc1ce9c9f0582177b334e0df9c927ebd9670469440f}
     restart: unless-stopped
-    # Anybody may look, and change what is not kept.
+    # Anonymous access; changes are not persisted.
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Editor

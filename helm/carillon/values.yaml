@@ -1,128 +1,127 @@
-# Of all charts of a release: global.imageRegistry is for images that name none, as image.repository may, and
+# Values shared with parent charts. global.imageRegistry applies if image.repository names no registry, and
 # global.imagePullSecrets are added to image.pullSecrets.
 global: {}
 
-# The cluster's nodes. Three bear the loss of one, five (with five replicas) the loss of two. To have fewer
-# nodes later, let those that go give up their data first: see "Fewer nodes" in README.md.
+# Number of nodes. Three tolerate one failure; five with cluster.replicas: 5 tolerate two. Decommission nodes before
+# you scale down: see docs/kubernetes-operations.md#scaling-down.
 replicaCount: 3
 
 image:
   # Build it from docker/Dockerfile and push it where your nodes can pull it.
   repository: carillon
-  # Without it the chart's appVersion.
+  # Defaults to the chart's appVersion.
   tag: ""
-  # Such as sha256:...; wins over the tag.
+  # Such as sha256:...; overrides the tag.
   digest: ""
   pullPolicy: IfNotPresent
-  # Names of secrets with which to pull.
+  # Names of image pull Secrets.
   pullSecrets: []
 
-# Instead of a name made of the release's and the chart's.
+# Overrides the name derived from the release and chart names.
 fullnameOverride: ""
-# For all objects and pods, but not for volume claims, whose template no upgrade may change.
+# Added to all objects and pods, except volume claims, whose template is immutable.
 commonLabels: {}
 
 cluster:
-  # Copies of durable state: 3 survive the loss of one node, 5 of two, 1 and 2 of none.
+  # Replication factor: 3 tolerates one failed node, 5 tolerates two, 1 and 2 tolerate none.
   replicas: 3
-  # Parts of all durable state; fixed once the cluster has run.
+  # Number of shards (partitions) of durable state; fixed when the cluster is bootstrapped.
   shards: 16
-  # How nodes find each other: dns (the headless service's name) or kubernetes (asks the API; makes a Role).
+  # Node discovery: dns (through the headless Service) or kubernetes (through the API server; creates a Role).
   discovery: dns
   # The cluster's DNS domain.
   domain: cluster.local
-  # Label of the pod that names its zone, so that copies are kept in different ones. Kubernetes 1.35 and
-  # newer copy topology.kubernetes.io/zone from the node; it has to be there, or the node does not start.
+  # Pod label with the availability zone, used to spread replicas. Kubernetes 1.35 and newer copy
+  # topology.kubernetes.io/zone from the node to the pod. If the label is missing, the broker does not start.
   zoneLabel: ""
 
-# Where clients connect; the ports are the service's. nodePort is for those that have to have a certain one.
-# More listeners, with load balancers or certificates of their own, go under config.listeners: what they bind
-# to at all addresses is a port of the pod and its service, too.
+# Client listeners and their Service ports. Set nodePort to pin a node port. Define further listeners, such as those
+# with their own load balancer or certificate, under config.listeners; any that binds all interfaces is added to the
+# pod and the Service.
 listeners:
   mqtt: {enabled: true, port: 1883}
   ws: {enabled: true, port: 8083, path: /mqtt}
   # These two need tls.
   mqtts: {enabled: false, port: 8883}
   wss: {enabled: false, port: 8084, path: /mqtt}
-  # Sensors, by UDP, with a service of their own; the second is encrypted and needs tls.
+  # MQTT-SN over UDP, with a separate Service. mqttsns uses DTLS and needs tls.
   mqttsn: {enabled: false, port: 1884}
   mqttsns: {enabled: false, port: 8885}
 
-# The certificate that clients see. It is read again when it changes.
+# The server certificate for client listeners; reloaded on change.
 tls:
   # Secret of type kubernetes.io/tls.
   secretName: ""
-  # Or let cert-manager make that secret.
+  # Alternatively, have cert-manager issue the Secret.
   certManager:
     enabled: false
     issuerRef: {name: "", kind: Issuer, group: cert-manager.io}
-    # The names that clients use. Without any, those of the service in the cluster, which no public
-    # authority signs.
+    # Host names that clients connect to. Defaults to the in-cluster Service names, which public CAs do not sign.
     dnsNames: []
-  # Client certificates: none, optional or required. The secret's ca.crt has who signs them.
+  # Mutual TLS (mTLS): none, optional or required. ca.crt in clientCaSecretName verifies client certificates.
   clientAuth: none
   clientCaSecretName: ""
 
-# Who may connect, and do what. Nodes follow within two minutes when a secret changes; for more ways see config.
+# Authentication and authorization. Changes to these Secrets apply within two minutes. For other methods use config.
 access:
   # Secret whose key users has lines of USER:HASH, as mosquitto_passwd writes them.
   usersSecretName: ""
-  # Secret whose key acl.yaml has the access rules.
+  # Secret whose key acl.yaml contains the ACL.
   aclSecretName: ""
 
-# Certificates with which nodes know each other, and that encrypt messages between them.
+# Mutual TLS (mTLS) between nodes.
 nodeTls:
-  # The chart makes one where there is no other: for new releases, always or never. Nodes with and without
-  # don't understand each other, so read "Encryption between nodes" in README.md before you change this.
+  # When to generate a certificate if none is provided: new (on first install), always or never. Nodes with and without
+  # TLS cannot communicate, so read docs/kubernetes.md#encryption-between-nodes before changing this.
   generate: new
-  # Secret with tls.crt, tls.key and ca.crt, an authority that signs nodes and nothing else.
+  # Secret with tls.crt, tls.key and ca.crt. Use a CA that signs only node certificates.
   secretName: ""
-  # Or let cert-manager make it, by an issuer with a CA of its own.
+  # Alternatively, have cert-manager issue the Secret from a dedicated CA issuer.
   certManager:
     enabled: false
     issuerRef: {name: "", kind: Issuer, group: cert-manager.io}
 
-# Whatever else conf/carillon.yaml of the distribution knows, as it stands there. Nobody gets in without a
-# client certificate until access or auth say otherwise; to try it out: auth: {allowAnonymous: true}.
+# Any other broker settings, in the format of conf/carillon.yaml. Clients without a certificate are rejected until you
+# configure access or config.auth. For a trial: auth: {allowAnonymous: true}.
 config: {}
 
-# More options for Java, such as -Xmx3g. Without them nearly half of the memory limit is the heap's.
+# Extra JVM options, such as -Xmx3g. By default the heap is nearly half of the memory limit.
 javaOptions: ""
 
 service:
   # ClusterIP, NodePort or LoadBalancer.
   type: ClusterIP
-  # With mqtts or wss, NodePort and LoadBalancer leave out mqtt and ws, which then have a service of their own
-  # for clients in the cluster, NAME-internal. True publishes them nevertheless.
+  # If mqtts or wss is enabled, a NodePort or LoadBalancer Service omits mqtt and ws, which move to the in-cluster
+  # Service NAME-internal. Set true to expose them anyway.
   publishPlaintext: false
   annotations: {}
-  # By listener, those of config.listeners too: {mqtts: 30883}. Wins over a listener's nodePort.
+  # Node ports by listener name, including config.listeners: {mqtts: 30883}. Overrides a listener's nodePort.
   nodePorts: {}
-  # Addresses that lead to your hosts. They are outside the cluster, as publishPlaintext means it.
+  # External IPs routed to your hosts. They count as external exposure for publishPlaintext.
   externalIPs: []
-  # More ports, as in a Service, for sidecars: [{name: rest, port: 80, targetPort: 8000}].
+  # Extra Service ports, for sidecars: [{name: rest, port: 80, targetPort: 8000}].
   extraPorts: []
-  # The address to ask the load balancer for; the service for sensors asks for the same.
+  # The requested load balancer address; also used by the MQTT-SN Service.
   loadBalancerIP: ""
   loadBalancerClass: ""
   loadBalancerSourceRanges: []
-  # Local keeps clients' addresses and saves a hop; the load balancer has to look at healthCheckNodePort.
+  # Local preserves client addresses and saves a hop; the load balancer must probe healthCheckNodePort.
   externalTrafficPolicy: Cluster
-  # [IPv6], or both. Nodes then listen on all addresses of both kinds.
+  # [IPv6], or both families for dual-stack. Nodes then listen on all IPv4 and IPv6 addresses.
   ipFamilies: []
   ipFamilyPolicy: ""
 
-# WebSocket through an ingress controller, which ends TLS: the path of listeners.ws leads to that listener.
+# Routes the path of listeners.ws through an ingress controller, which terminates TLS.
 ingress:
   enabled: false
   className: ""
   annotations: {}
-  # Without any, all names.
+  # Empty matches all host names.
   hosts: []
-  # Secret of type kubernetes.io/tls for them.
+  # Secret of type kubernetes.io/tls for these hosts.
   tlsSecretName: ""
 
-# The same through the Gateway API.
+# Routes the path of listeners.ws through the Gateway API.
 httpRoute:
   enabled: false
   # The gateways, as in an HTTPRoute: [{name: public, namespace: gateways}].
@@ -131,34 +130,37 @@ httpRoute:
   hostnames: []
 
 persistence:
-  # False is for tests: a node's data, up to size, lies on its host and goes with its pod. No upgrade can change it.
+  # For tests, false keeps up to size of data on the host and deletes it with the pod. Cannot be changed in an upgrade.
   enabled: true
   size: 20Gi
-  # Fast fsync is what QoS 1 and 2 wait for: local or provisioned SSDs. Without a name the default class.
+  # QoS 1 and 2 latency depends on fsync, so use local or provisioned-IOPS SSDs. Empty for the default class.
   storageClassName: ""
   accessModes: [ReadWriteOnce]
   annotations: {}
-  # What becomes of the volumes when the release goes, and when there are fewer nodes: Retain or Delete.
+  # Volume retention policy on uninstall and on scale-down: Retain or Delete.
   whenDeleted: Retain
   whenScaled: Retain
 
-# A node divides its memory limit, from 384Mi on; without one it takes all of the host's for its own. README.md tells how much for how many clients.
+# A node sizes its heap and caches from its memory limit (at least 384Mi), or from the host's memory if there is no
+# limit. See docs/kubernetes.md#sizing.
 resources:
   requests: {cpu: 500m, memory: 2Gi}
   limits: {memory: 2Gi}
 
-# A stopping node hands its shards on and tells its clients within this time; Kubernetes waits longer.
+# Time for a stopping node to transfer shard leadership and disconnect clients. The termination grace period is longer.
 shutdownTimeoutSeconds: 60
-# A node stops so long after Kubernetes was told: by then no new clients are sent to it.
+# Delay before shutdown begins, so that Kubernetes can stop routing new clients to the pod.
 preStopSeconds: 5
-# Longest start until the node answers at all: a slow disk may have much to read.
+# Startup time limit. Allow for reading a large store from a slow disk.
 startupSeconds: 900
-# So long a node has to stay ready until the next one is restarted.
+# How long a node must stay ready before a rolling upgrade restarts the next one.
 minReadySeconds: 10
-# As in a StatefulSet: {rollingUpdate: {partition: 2}} tries an upgrade on the last node, {type: OnDelete} leaves it to you.
+# StatefulSet update strategy: {rollingUpdate: {partition: 2}} upgrades the last node as a canary; {type: OnDelete}
+# leaves restarts to you.
 updateStrategy: {}
-# Timings as in a pod: initialDelaySeconds, periodSeconds, timeoutSeconds and failureThreshold. Without them a node
-# is asked every 5 s for startupSeconds, restarted after 6 failures 10 s apart, and not ready after 2 that are 5 s apart.
+# Probe overrides: initialDelaySeconds, periodSeconds, timeoutSeconds and failureThreshold. By default, startup is
+# probed every 5 s for startupSeconds, liveness fails after 6 probes 10 s apart, and readiness after 2 probes 5 s
+# apart.
 startupProbe: {}
 livenessProbe: {}
 readinessProbe: {}
@@ -166,13 +168,13 @@ readinessProbe: {}
 podDisruptionBudget:
   enabled: true
 
-# Nodes on different hosts: soft (where possible), hard or none.
+# Pod anti-affinity across hosts: soft (preferred), hard (required) or none.
 antiAffinity: soft
-# Instead of antiAffinity, as in a pod.
+# Custom pod affinity; replaces antiAffinity.
 affinity: {}
-# And evenly in different zones, where possible.
+# Spreads pods evenly across this topology where possible.
 topologyKey: topology.kubernetes.io/zone
-# Instead of topologyKey, as in a pod; without a labelSelector they are about the nodes of this release.
+# Custom constraints; replace topologyKey. labelSelector defaults to this release's pods.
 topologySpreadConstraints: []
 # The distribution has native code for arm64, too, but has been tested on amd64 only. For arm64 build the
 # image on such a machine and change this.
@@ -182,7 +184,7 @@ tolerations: []
 priorityClassName: ""
 
 serviceAccount:
-  # Without a name one is made for the release.
+  # An existing ServiceAccount; if empty, the chart creates one.
   name: ""
   annotations: {}
 
@@ -190,45 +192,45 @@ serviceAccount:
 sysctls: []
 # Nodes run as user and group 10001. False leaves runAsUser, runAsGroup and fsGroup to OpenShift, which refuses fixed ones.
 fixedUserId: true
-# As in a pod; what is set here wins.
+# Overrides for the default security contexts.
 podSecurityContext: {}
 containerSecurityContext: {}
 podAnnotations: {}
 podLabels: {}
 
-# Nodes find each other in plain text: only they may reach those ports.
+# Restricts the cluster ports to Carillon pods, because membership traffic is unencrypted.
 networkPolicy:
   enabled: true
-  # Who may connect to listeners and who may read metrics, as in a NetworkPolicy's "from"; empty: anybody.
+  # NetworkPolicy "from" peers allowed to reach the listeners and metrics; empty allows all.
   clientsFrom: []
   metricsFrom: []
-  # The same for the admin API and the console, if config.admin.bind or
-  # config.admin.http.bind lets others than the pod itself call.
+  # Peers allowed to reach the admin API and console, if config.admin.bind or config.admin.http.bind exposes them.
   adminFrom: []
 
 metrics:
-  # For the Prometheus operator; labels are those that it looks for.
+  # For the Prometheus Operator; labels must match its selectors.
   serviceMonitor: {enabled: false, interval: 15s, labels: {}}
   # Alerts.
   prometheusRule: {enabled: false, labels: {}}
-  # Grafana's dashboards as ConfigMaps, which its sidecar finds by the label.
+  # Grafana dashboards as ConfigMaps, labeled for Grafana's sidecar.
   dashboards: {enabled: false, labels: {grafana_dashboard: "1"}, annotations: {}}
 
-# Adds nodes when they are busy and never removes one, since each has data. Read "More nodes" first.
+# Scales up under load but never down, because every node holds data. Read docs/kubernetes-operations.md first.
 autoscaling:
   enabled: false
   maxReplicas: 5
   targetCPUUtilizationPercentage: 75
 
-# As in a pod. CARILLON_... variables win over config.
+# Extra environment variables. CARILLON_... variables override config.
 extraEnv: []
 # All keys of a secret or config map as variables: [{secretRef: {name: passwords}}].
 extraEnvFrom: []
-# Secrets need defaultMode: 0440, or everybody on the pod can read them.
+# Mount Secrets with defaultMode: 0440; otherwise they are world-readable in the pod.
 extraVolumes: []
 extraVolumeMounts: []
 initContainers: []
-# Containers that start after those and before the node, and stop after it: for what it needs, such as a database's proxy.
+# Native sidecars, such as a database proxy. They start after the init containers and before the node, and stop after
+# it.
 sidecars: []
 # Containers that start and stop together with the node.
 extraContainers: []

@@ -1,5 +1,5 @@
-# Five nodes on five hosts that bear the loss of two, for up to a million connections on each. The hosts need
-# what README.md says under "A million connections".
+# Five nodes on five hosts, tolerating two failures, for up to a million connections each. For the required host
+# settings, see docs/kubernetes.md#a-million-connections.
 replicaCount: 5
 cluster: {replicas: 5}
 resources:

@@ -1,4 +1,4 @@
-# Three nodes on three hosts, for 100,000 connections on each and room for those of one that is lost.
+# Three nodes on three hosts, for 100,000 connections each, with capacity to absorb the clients of a failed node.
 replicaCount: 3
 resources:
   requests: {cpu: 2, memory: 4Gi}

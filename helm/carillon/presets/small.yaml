@@ -1,4 +1,4 @@
-# Three nodes for some thousand clients. They fit on one host, too.
+# Three nodes for a few thousand clients. They also fit on one host.
 replicaCount: 3
 resources:
   requests: {cpu: 250m, memory: 512Mi}

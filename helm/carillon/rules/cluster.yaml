@@ -1,4 +1,4 @@
-# Alerts about nodes as a cluster. A cluster is taken to be what one Prometheus job scrapes.
+# Cluster alerts. They assume one Prometheus job per cluster.
 groups:
   - name: carillon-cluster
     rules:
@@ -8,12 +8,13 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} does not reach a majority"
-          description: "{{ $labels.node }} reaches less than half of its cluster, and has sent its clients away."
+          summary: "{{ $labels.node }} has no quorum"
+          description: "{{ $labels.node }} cannot reach a majority of its cluster and has disconnected its clients."
           runbook: >-
-            If other nodes are down, start them. If they run, the network between the nodes is cut: look at carillon_peer_up
-            from both sides, and at the ports of cluster.bind and cluster.peerBind. Nodes go on by themselves once they
-            reach each other. Only if a majority is lost for good: `carillon --recover-alone`, which loses what is only there.
+            Start any nodes that are down. If all are running, the network is partitioned: check carillon_peer_up on
+            both sides and the ports of cluster.bind and cluster.peerBind. Nodes recover automatically once they
+            reconnect. Only if a majority is permanently lost, run `carillon --recover-alone`, which loses data that
+            only those nodes had.
 
       - alert: CarillonNodesMissing
         expr: carillon_cluster_nodes < carillon_cluster_nodes_expected
@@ -21,11 +22,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} misses nodes"
-          description: "{{ $labels.node }} has seen only {{ $value }} nodes of its cluster for ten minutes: the next failure may stop it."
+          summary: "{{ $labels.node }} reports missing nodes"
+          description: "{{ $labels.node }} has reached only {{ $value }} nodes for ten minutes. Another failure may cost the cluster its quorum."
           runbook: >-
-            Start the missing node. If it won't come back, write its name into the file `gone` in the data directory of
-            any other node: its copies are then made elsewhere.
+            Start the missing node. If it is permanently lost, run `carillonctl node remove NAME` so that its replicas
+            are rebuilt on other nodes.
 
       - alert: CarillonShardWithoutLeader
         expr: sum by (job, shard) (carillon_shard_leader) == 0
@@ -34,11 +35,11 @@ groups:
           severity: critical
         annotations:
           summary: "Shard {{ $labels.shard }} has no leader"
-          description: "No node leads shard {{ $labels.shard }}: its durable sessions and retained messages are not served."
+          description: "Shard {{ $labels.shard }} has no leader, so its durable sessions and retained messages are unavailable."
           runbook: >-
-            More than half of the nodes with its replicas are missing, or their disks have failed: see the alerts about
-            nodes and stores. If all are there, the logs of those with carillon_shard_term{shard="{{ $labels.shard }}"} say why
-            no election succeeds.
+            A majority of the shard's replicas is down or on failed disks: check the node and store alerts. If all are
+            up, look for failed elections in the logs of the nodes that report carillon_shard_term{shard="{{
+            $labels.shard }}"}.
 
       - alert: CarillonShardBehind
         expr: carillon_shard_apply_lag_entries > 10000 or carillon_shard_commit_lag_entries > 10000
@@ -46,20 +47,21 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} is behind with shard {{ $labels.shard }}"
-          description: "{{ $value }} entries of shard {{ $labels.shard }} wait at {{ $labels.node }}."
-          runbook: "Compare carillon_log_sync_seconds and processor use of the nodes: the slowest disk of a majority sets the pace."
+          summary: "Replication of shard {{ $labels.shard }} is lagging on {{ $labels.node }}"
+          description: "{{ $value }} log entries of shard {{ $labels.shard }} are pending on {{ $labels.node }}."
+          runbook: "Compare carillon_log_sync_seconds and CPU usage across nodes. The slowest disk in the quorum limits throughput."
 
       - alert: CarillonCopiesDiffer
         expr: increase(carillon_shards_diverged_total[2h]) > 0
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} had a copy of a shard that differs"
-          description: "{{ $labels.node }} had another state of a shard than the other nodes. They are compared once an hour."
+          summary: "A replica on {{ $labels.node }} has diverged"
+          description: "The periodic consistency check found that a replica on {{ $labels.node }} differs from the others."
           runbook: >-
-            The log of {{ $labels.node }} names the shard and what is known. A copy that a majority does not have is filled anew
-            by itself. If no host lost power or was restored from a snapshot, look for errors of its disk and memory.
+            The log of {{ $labels.node }} names the shard. A replica that differs from the quorum is rebuilt
+            automatically. Unless a host lost power or was restored from a snapshot, check the node for disk and memory
+            errors.
 
       - alert: CarillonNodeSlow
         expr: carillon_cluster_slow == 1
@@ -78,11 +80,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Shards change their leaders again and again"
-          description: "{{ $value | humanize }} elections within half an hour. Each makes the clients of a shard wait for up to a second."
+          summary: "Shard leadership is flapping"
+          description: "{{ $value | humanize }} elections in 30 minutes. Each delays the shard's clients by up to a second."
           runbook: >-
-            Some node is slow to answer: look for long garbage collections, late loops (carillon_loop_delay_seconds) and slow
-            disks. Restarts of all nodes one after the other also do this, and are no fault.
+            A node is responding slowly: look for long garbage collection pauses, event loop delay
+            (carillon_loop_delay_seconds) and slow disks. This alert is expected during a rolling restart.
 
       - alert: CarillonPeerUnreachable
         expr: carillon_peer_up == 0
@@ -90,11 +92,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} does not reach {{ $labels.peer }}"
-          description: "No message has got from {{ $labels.node }} to {{ $labels.peer }} for five minutes."
+          summary: "{{ $labels.node }} cannot reach {{ $labels.peer }}"
+          description: "The link from {{ $labels.node }} to {{ $labels.peer }} has been down for five minutes."
           runbook: >-
-            If {{ $labels.peer }} runs and others reach it, look at firewalls and at cluster.peerPublicAddress. If
-            carillon_cluster_refusals_total grows they refuse each other: the log names the setting or release that differs.
+            If {{ $labels.peer }} is running and other nodes can reach it, check firewalls and
+            cluster.peerPublicAddress. If carillon_cluster_refusals_total is rising, the nodes reject each other: the
+            log names the mismatched setting or release.
 
       - alert: CarillonPeerSlow
         expr: rate(carillon_peer_refused_total[5m]) > 0 or rate(carillon_peer_dropped_total[5m]) > 0
@@ -102,6 +105,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.peer }} does not keep up with {{ $labels.node }}"
-          description: "Messages from {{ $labels.node }} to {{ $labels.peer }} are refused or dropped: too much waits for the peer."
-          runbook: "Compare carillon_peer_round_trip_seconds with other peers, and the processor and disk of {{ $labels.peer }} with other nodes."
+          summary: "{{ $labels.peer }} cannot keep up with {{ $labels.node }}"
+          description: "Messages from {{ $labels.node }} to {{ $labels.peer }} are rejected or dropped because the link's send queue is full."
+          runbook: "Compare carillon_peer_round_trip_seconds across peers, and the CPU and disk usage of {{ $labels.peer }} with other nodes."

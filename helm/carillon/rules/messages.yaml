@@ -1,4 +1,4 @@
-# Alerts about messages: those that are lost, refused or late.
+# Alerts for dropped, rejected and delayed messages.
 groups:
   - name: carillon-messages
     rules:
@@ -8,13 +8,14 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} drops messages: {{ $labels.cause }}"
-          description: "{{ $value | humanize }} messages a second do not reach a subscriber, for {{ $labels.cause }}."
+          summary: "{{ $labels.node }} is dropping messages: {{ $labels.cause }}"
+          description: "{{ $value | humanize }} messages per second are not delivered to a subscriber. Cause: {{ $labels.cause }}."
           runbook: >-
-            queue-full: a durable session is away or too slow; see carillon_queue_messages and mqtt.queue. slow-reader: clients
-            do not read their QoS 0 messages fast enough. too-large: a client takes only smaller packets. no-leader-qos0:
-            a shard had no leader. not-allowed: clients subscribe to what the access rules no longer allow them; disconnect them.
-            poison-topic: subscribers disconnect on a control character in a topic; the log names its publisher.
+            queue-full: a client with a durable session is offline or too slow; see carillon_queue_messages and
+            mqtt.queue. slow-reader: slow consumers are losing QoS 0 messages. too-large: a message exceeds a client's
+            Maximum Packet Size. no-leader-qos0: a shard had no leader. not-allowed: the ACL no longer permits existing
+            subscriptions; disconnect those clients. poison-topic: subscribers disconnect on a control character in a
+            topic; the log names its publisher.
 
       - alert: CarillonMessagesRefused
         expr: sum by (job, node) (rate(carillon_publishes_refused_total{cause="not-stored"}[5m])) > 0
@@ -23,8 +24,8 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.node }} can't store messages"
-          description: "{{ $value | humanize }} messages a second are refused since they can't be stored."
-          runbook: "The disk is full or has failed, or too much waits for it: see carillon_disk_free_bytes, carillon_store_failed and carillon_log_uncommitted_bytes."
+          description: "{{ $value | humanize }} messages per second are rejected because they cannot be stored."
+          runbook: "The disk is full, has failed or is overloaded: see carillon_disk_free_bytes, carillon_store_failed and carillon_log_uncommitted_bytes."
 
       - alert: CarillonAcknowledgementsSlow
         expr: >-
@@ -33,11 +34,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Publishers of {{ $labels.node }} wait for acknowledgements"
-          description: "One in a hundred QoS 1 and 2 messages waits longer than {{ $value | humanizeDuration }} for its acknowledgement."
+          summary: "High acknowledgement latency on {{ $labels.node }}"
+          description: "The p99 acknowledgement latency of QoS 1 and 2 messages is {{ $value | humanizeDuration }}."
           runbook: >-
-            An acknowledgement waits for the disk and, in a cluster, for a majority of replicas: compare
-            carillon_log_sync_seconds and carillon_peer_round_trip_seconds of the nodes.
+            An acknowledgement requires a disk sync and, in a cluster, a quorum of replicas. Compare
+            carillon_log_sync_seconds and carillon_peer_round_trip_seconds across nodes.
 
       - alert: CarillonQueuesGrow
         expr: >-
@@ -48,10 +49,10 @@ groups:
           severity: warning
         annotations:
           summary: "Queues of {{ $labels.node }} will fill the disk"
-          description: "As durable sessions' queues have grown within the last hour, they take {{ $value | humanize1024 }}B in a day: more than is free."
+          description: "At the last hour's growth rate, session queues will need {{ $value | humanize1024 }}B in a day, which exceeds the free space."
           runbook: >-
-            Find the sessions whose clients are away for good and end them, or bound what they may keep: mqtt.queue,
-            mqtt.sessionExpiryMax.
+            Find abandoned sessions with `carillonctl session list --state offline --sort bytes` and delete them, or
+            lower the limits in mqtt.queue and mqtt.sessionExpiryMax.
 
       - alert: CarillonSinkBehind
         expr: max by (job, sink) (carillon_sink_oldest_age_seconds) > 300
@@ -59,11 +60,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Sink {{ $labels.sink }} does not pass messages on"
-          description: "Its oldest message has waited for {{ $value | humanizeDuration }}."
+          summary: "Sink {{ $labels.sink }} is lagging"
+          description: "Its oldest message has been queued for {{ $value | humanizeDuration }}."
           runbook: >-
-            carillonctl sink list says why: the target is away or too slow, or the sink is paused. Nothing is lost until its queue
-            is full; see carillon_sink_waiting_bytes and sinks.NAME.queue.
+            `carillonctl sink list` shows the cause: the target is unavailable or too slow, or the sink is paused.
+            Nothing is lost until the queue is full; see carillon_sink_waiting_bytes and sinks.NAME.queue.
 
       - alert: CarillonSinkMissesMessages
         expr: sum by (job, sink) (increase(carillon_sink_dead_letters_total[10m]) + increase(carillon_sink_dropped_total[10m])) > 0
@@ -72,8 +73,8 @@ groups:
           severity: warning
         annotations:
           summary: "Messages do not reach the target of sink {{ $labels.sink }}"
-          description: "{{ $value | humanize }} were rejected, or dropped at a full queue, in ten minutes."
-          runbook: "carillonctl sink show tells which. carillonctl sink dead-letters list shows the target's reasons."
+          description: "{{ $value | humanize }} messages were rejected by the target or dropped at a full queue in ten minutes."
+          runbook: "carillonctl sink show has both counts. carillonctl sink dead-letters list shows the target's reasons."
 
       - alert: CarillonSinkHasDeadLetters
         expr: sum by (job, sink) (carillon_sink_dead_letter_queue_messages) > 0

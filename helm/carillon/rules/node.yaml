@@ -1,4 +1,4 @@
-# Alerts about single nodes. `runbook` says what to do first.
+# Node alerts. `runbook` gives the first steps; docs/monitoring.md has more for each alert.
 groups:
   - name: carillon-node
     rules:
@@ -8,13 +8,13 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          description: "Prometheus has not reached the metrics of {{ $labels.instance }} for two minutes; it did within the last hour."
+          summary: "{{ $labels.instance }} is down"
+          description: "Prometheus has failed to scrape {{ $labels.instance }} for two minutes. The node was up within the last hour."
           runbook: >-
-            Look whether the process runs and what it logged last. In a cluster of three the others have taken its
-            clients and shards over: start it again before another one fails. If its disk is lost, start it with the same
-            node.name and an empty node.dataDir, and it is filled anew. If it won't come back, write its name into the
-            file `gone` in the data directory of another node.
+            Check whether the process is running and read its last log lines. In a three-node cluster its clients and
+            shards have failed over: restart it before another node fails. If its disk is lost, start it with the same
+            node.name and an empty node.dataDir to rebuild its replicas. If it is permanently lost, run `carillonctl
+            node remove NAME`.
 
       - alert: CarillonNodeNotReady
         expr: carillon_ready == 0
@@ -22,11 +22,11 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} serves no clients"
-          description: "{{ $labels.node }} has said for five minutes that it is not ready."
+          summary: "{{ $labels.node }} is not ready"
+          description: "{{ $labels.node }} has failed its readiness check for five minutes."
           runbook: >-
-            `curl http://NODE:9464/health/ready` says why, in words. No majority: see CarillonNoMajority. The store has
-            failed: see CarillonStoreFailed. "may be stopped for good": the file `leave` asked for that; stop it.
+            `curl http://NODE:9464/health/ready` reports the cause. No quorum: see CarillonNoMajority. Failed store: see
+            CarillonStoreFailed. "may be stopped for good": the node has been decommissioned; stop it.
 
       - alert: CarillonLoopsLate
         expr: >-
@@ -35,11 +35,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} is too busy"
-          description: "Tasks wait {{ $value | humanizeDuration }} for the {{ $labels.loop }} loops of {{ $labels.node }}; every message waits as long."
+          summary: "High event loop delay on {{ $labels.node }}"
+          description: "Tasks wait {{ $value | humanizeDuration }} on the {{ $labels.loop }} loops of {{ $labels.node }}, which delays every message."
           runbook: >-
-            Look at process_cpu_usage and jvm_gc_overhead of the node. With all processors busy, move clients to other nodes
-            or give it more. If only the shard loops are late, the disk is slow: see CarillonDiskSlow.
+            Check the node's process_cpu_usage and jvm_gc_overhead. If the CPU is saturated, add cores or move clients
+            to other nodes. If only the shard loops are delayed, the disk is slow: see CarillonDiskSlow.
 
       - alert: CarillonOverloaded
         expr: carillon_overload > 0
@@ -47,11 +47,12 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} refuses new clients"
-          description: "{{ $labels.node }} has been overloaded for two minutes (1: it refuses clients, 2: it reads nothing from publishers either)."
+          summary: "{{ $labels.node }} is overloaded and rejects new clients"
+          description: "{{ $labels.node }} has been overloaded for two minutes (level 1 rejects new clients, level 2 also pauses publishers)."
           runbook: >-
-            Its log says whether event loops or the heap are the cause. `carillonctl top` names the busiest clients and topics: ban who
-            floods, or limit all by mqtt.publishRate. Else give the node more processors or heap, or the cluster another node.
+            The log shows whether event loop delay or heap usage is the cause. Find the busiest clients and topics with
+            `carillonctl top`, then ban flooding clients or set mqtt.publishRate. Otherwise add CPU, heap or another
+            node.
 
       - alert: CarillonMemoryShort
         expr: jvm_gc_overhead > 0.2 and on (job, instance) carillon_build_info
@@ -62,8 +63,8 @@ groups:
           summary: "{{ $labels.node }} has too little heap"
           description: "{{ $labels.node }} spends {{ $value | humanizePercentage }} of its time on garbage collection."
           runbook: >-
-            Give Java more: CARILLON_JAVA_OPTS=-Xmx4g, or more memory to the container. Look at carillon_connections,
-            carillon_subscriptions and carillon_routes_bytes for what has grown.
+            Increase the heap with CARILLON_JAVA_OPTS=-Xmx4g, or raise the container's memory limit. Check
+            carillon_connections, carillon_subscriptions and carillon_routes_bytes for growth.
 
       - alert: CarillonBuffersShort
         expr: carillon_buffer_bytes{memory="direct"} / ignoring (memory) carillon_buffer_max_bytes > 0.75
@@ -72,9 +73,9 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.node }} has nearly used up its network buffers"
-          description: "Buffers take {{ $value | humanizePercentage }} of what they may; QoS 0 messages to clients that read slowly are dropped."
+          description: "Network buffers are at {{ $value | humanizePercentage }} of their limit. QoS 0 messages to slow consumers are dropped."
           runbook: >-
-            Many clients do not read what they are sent. Look at carillon_dropped_total{cause="slow-reader"}; lower
+            Many clients are slow consumers. Check carillon_dropped_total{cause="slow-reader"}; lower
             mqtt.outbound.maxBytes, or raise -XX:MaxDirectMemorySize.
 
       - alert: CarillonFilesShort
@@ -83,8 +84,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} can open few more connections"
-          description: "{{ $value | humanizePercentage }} of the files that the process may open are; each connection is one."
+          summary: "{{ $labels.node }} is running out of file descriptors"
+          description: "{{ $value | humanizePercentage }} of the open file limit is in use. Each connection needs one file descriptor."
           runbook: "Raise `ulimit -n` (LimitNOFILE of the service) and restart the node, or spread the clients over more nodes."
 
       - alert: CarillonConnectionsRefused
@@ -94,9 +95,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} refuses connections"
-          description: "{{ $labels.node }} refuses {{ $value | humanize }} connections a second: it has as many as it may."
-          runbook: "Compare carillon_connections with the limits of the listeners and with `ulimit -n`; the log names the one that was met."
+          summary: "{{ $labels.node }} is rejecting connections"
+          description: "{{ $labels.node }} is at a connection limit and rejects {{ $value | humanize }} connections per second."
+          runbook: "Compare carillon_connections with the configured limits and `ulimit -n`. The log names the limit that was reached."
 
       - alert: CarillonPasswordsGuessed
         expr: rate(carillon_logins_total{outcome="held-off"}[5m]) > 0
@@ -104,18 +105,18 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Somebody guesses passwords at {{ $labels.node }}"
-          description: "{{ $labels.node }} has held off {{ $value | humanize }} log-ins a second for ten minutes, after too many wrong passwords."
+          summary: "Possible brute-force attack on {{ $labels.node }}"
+          description: "{{ $labels.node }} has rate-limited {{ $value | humanize }} logins per second for ten minutes after repeated wrong passwords."
           runbook: >-
-            Its log names users and addresses. A single device with an old password needs the new one; else ban where they come
-            from: `carillonctl ban add --network`.
+            The log names the users and addresses. If a device has an outdated password, update it. Otherwise ban the
+            source with `carillonctl ban add --network`.
 
       - alert: CarillonCertificateEnds
         expr: carillon_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels:
           severity: warning
         annotations:
-          summary: "A certificate of {{ $labels.node }} ends soon"
+          summary: "A certificate of {{ $labels.node }} expires soon"
           description: "A certificate or CA expires in {{ $value | humanizeDuration }}; TLS handshakes that use it will then fail."
           runbook: "carillon_tls_expiry_timestamp_seconds shows which one. Replace its files; the node reloads them."
 
@@ -124,8 +125,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} has met a fault of its own"
-          description: "{{ $value | humanize }} tasks failed within 15 minutes; each has cost one client or command."
+          summary: "Internal errors on {{ $labels.node }}"
+          description: "{{ $value | humanize }} tasks failed in 15 minutes. Each failure affected one client or command."
           runbook: "The log has an ERROR with a stack trace for each. Report it with the version in carillon_build_info."
 
       - alert: CarillonClockWrong
@@ -134,8 +135,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The clock of {{ $labels.node }} is wrong"
-          description: "The clock of {{ $labels.node }} is {{ $value }} s from the time that the nodes have in common."
+          summary: "Clock skew on {{ $labels.node }}"
+          description: "The system clock of {{ $labels.node }} differs from cluster time by {{ $value }} s."
           runbook: >-
-            Let NTP set the clocks of all nodes (`timedatectl`, `chronyc tracking`). Sessions and messages go by the common time and
-            end when they should; certificates, tokens and logs go by the machine's clock.
+            Check NTP on all nodes (`timedatectl`, `chronyc tracking`). Session and message expiry use cluster time and
+            are unaffected; certificates, tokens and logs use the system clock.

@@ -8,10 +8,10 @@ groups:
           severity: critical
         annotations:
           summary: "The store of {{ $labels.node }} has failed"
-          description: "{{ $labels.node }} could not write to its disk, and stores nothing more until it is started again."
+          description: "A disk write failed on {{ $labels.node }}. The node stores nothing until it is restarted."
           runbook: >-
-            The log names the error. Mend the disk or make room, then restart the node. If its data is damaged and others
-            have replicas, start it with an empty node.dataDir: it is filled anew.
+            The log names the error. Repair the disk or free space, then restart the node. If its data is corrupt and
+            other nodes have replicas, start it with an empty node.dataDir to rebuild it.
 
       - alert: CarillonDiskFull
         expr: carillon_disk_free_bytes < carillon_disk_free_min_bytes
@@ -20,10 +20,10 @@ groups:
           severity: critical
         annotations:
           summary: "The disk of {{ $labels.node }} is full"
-          description: "Only {{ $value | humanize1024 }}B are free: {{ $labels.node }} refuses all that has to be stored (storage.diskFreeMin)."
+          description: "Only {{ $value | humanize1024 }}B are free, so {{ $labels.node }} rejects messages that must be stored (storage.diskFreeMin)."
           runbook: >-
-            Make room or a larger disk: it goes on by itself. carillon_store_bytes says how much of the disk is the broker's, and
-            carillonctl session list --sort bytes for whom it is kept.
+            Free space or enlarge the disk; the node resumes automatically. carillon_store_bytes shows the broker's disk
+            usage, and `carillonctl session list --sort bytes` the largest queues.
 
       - alert: CarillonDiskFills
         expr: >-
@@ -33,9 +33,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The disk of {{ $labels.node }} is full within a day"
-          description: "{{ $labels.node }} will refuse to store messages within a day, if the disk fills as it did in the last six hours."
-          runbook: "See what grows: carillon_queue_bytes, carillon_retained_bytes, or something else on that disk."
+          summary: "The disk of {{ $labels.node }} will be full within a day"
+          description: "At the growth rate of the last six hours, {{ $labels.node }} will start rejecting messages within a day."
+          runbook: "Check what is growing: carillon_queue_bytes, carillon_retained_bytes, or other files on that disk."
 
       - alert: CarillonDiskSlow
         expr: histogram_quantile(0.99, sum by (job, node, le) (rate(carillon_log_sync_seconds_bucket[10m]))) > 0.25
@@ -44,10 +44,10 @@ groups:
           severity: warning
         annotations:
           summary: "The disk of {{ $labels.node }} is slow"
-          description: "One in a hundred syncs takes longer than {{ $value | humanizeDuration }}; acknowledgements wait for them."
+          description: "The p99 fsync latency is {{ $value | humanizeDuration }}, which delays acknowledgements."
           runbook: >-
-            Look who else uses the disk. Network volumes often have a limit of operations per second. storage.fsync=100ms
-            acknowledges before the disk has it, which a power failure then may cost.
+            Check for other workloads on the disk, and for the IOPS limit of a network volume. storage.fsync=100ms
+            acknowledges before the sync, at the risk of losing those messages in a power failure.
 
       - alert: CarillonStoreHeldBack
         expr: carillon_store_writes_stopped == 1 or carillon_store_writes_slowed == 1
@@ -55,6 +55,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The store of {{ $labels.node }} does not keep up"
-          description: "{{ $labels.node }} holds writes back until the store has put its tables in shape."
-          runbook: "carillon_store_compaction_pending_bytes says how much is left. If that happens often the disk is too slow for what is stored: spread it over more nodes."
+          summary: "Write stalls on {{ $labels.node }}"
+          description: "{{ $labels.node }} is throttling writes until compaction catches up."
+          runbook: "carillon_store_compaction_pending_bytes shows the backlog. If this recurs, use a faster disk or add nodes."

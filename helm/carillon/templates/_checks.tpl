@@ -2,7 +2,7 @@
 {{- define "carillon.checks" -}}
 {{- $replicas := int .Values.replicaCount -}}
 {{- if gt (int .Values.cluster.replicas) $replicas -}}
-{{- fail (printf "cluster.replicas: %d copies need as many nodes, and replicaCount is %d" (int .Values.cluster.replicas) $replicas) -}}
+{{- fail (printf "cluster.replicas: %d replicas need as many nodes, but replicaCount is %d" (int .Values.cluster.replicas) $replicas) -}}
 {{- end -}}
 {{- if and (include "carillon.usesTls" .) (not (include "carillon.tlsSecret" .)) -}}
 {{- fail "listeners.mqtts, listeners.wss and listeners.mqttsns need a certificate: set tls.secretName, or tls.certManager.enabled" -}}
@@ -11,17 +11,17 @@
 {{- fail "no listener can be reached: enable one of listeners, or give config.listeners one with bind: 0.0.0.0:PORT" -}}
 {{- end -}}
 {{- if and (ne .Values.tls.clientAuth "none") (not .Values.tls.clientCaSecretName) -}}
-{{- fail "tls.clientAuth needs tls.clientCaSecretName: a secret whose ca.crt has who signs clients' certificates" -}}
+{{- fail "tls.clientAuth needs tls.clientCaSecretName: a Secret whose ca.crt verifies client certificates" -}}
 {{- end -}}
 {{- range $what, $tls := dict "tls" .Values.tls "nodeTls" .Values.nodeTls -}}
 {{- if and $tls.certManager.enabled (not $tls.certManager.issuerRef.name) -}}
-{{- fail (printf "%s.certManager needs issuerRef.name, the issuer that signs" $what) -}}
+{{- fail (printf "%s.certManager needs issuerRef.name, the cert-manager issuer" $what) -}}
 {{- end -}}
 {{- end -}}
-{{- range $key, $instead := dict "node.name" "pods are named by Kubernetes" "node.dataDir" "the volume is mounted there" "node.shutdownTimeout" "set shutdownTimeoutSeconds, which Kubernetes has to know, too" "cluster.size" "set replicaCount" "cluster.bind" "it is the pod's address" "cluster.peerBind" "it is the pod's address" "http.bind" "probes look there" "http.enabled" "probes need it" -}}
+{{- range $key, $instead := dict "node.name" "pods are named by Kubernetes" "node.dataDir" "the volume is mounted there" "node.shutdownTimeout" "set shutdownTimeoutSeconds, which Kubernetes has to know, too" "cluster.size" "set replicaCount" "cluster.bind" "it is the pod's address" "cluster.peerBind" "it is the pod's address" "http.bind" "probes use it" "http.enabled" "probes need it" -}}
 {{- $path := splitList "." $key -}}
 {{- if hasKey (get $.Values.config (first $path) | default dict) (last $path) -}}
-{{- fail (printf "config.%s is not for you to set: %s" $key $instead) -}}
+{{- fail (printf "config.%s is managed by the chart: %s" $key $instead) -}}
 {{- end -}}
 {{- end -}}
 {{- if and .Values.autoscaling.enabled (lt (int .Values.autoscaling.maxReplicas) $replicas) -}}
@@ -29,7 +29,7 @@
 {{- end -}}
 {{- range $label := list "app.kubernetes.io/name" "app.kubernetes.io/instance" "app.kubernetes.io/managed-by" -}}
 {{- if hasKey ($.Values.commonLabels | default dict) $label -}}
-{{- fail (printf "commonLabels can't have %s, by which the release finds what is its own: choose another label" $label) -}}
+{{- fail (printf "commonLabels can't have %s, which the chart uses in selectors: choose another label" $label) -}}
 {{- end -}}
 {{- end -}}
 {{- include "carillon.checks.ports" . -}}
@@ -55,12 +55,12 @@
 {{- end -}}
 {{- range $name, $_ := .Values.service.nodePorts -}}
 {{- if not (or (has $name $listeners) (hasKey $.Values.listeners $name)) -}}
-{{- fail (printf "service.nodePorts.%s: no such listener can be reached; there are %s" $name (join ", " $listeners)) -}}
+{{- fail (printf "service.nodePorts.%s: no such listener is exposed; use one of %s" $name (join ", " $listeners)) -}}
 {{- end -}}
 {{- end -}}
 {{- range $port := include "carillon.extraPorts" . | fromYamlArray -}}
 {{- if has .own (list "members" "messages") -}}
-{{- fail (printf "service.extraPorts: %s leads to the port %s, where anybody could pass for a node; choose another targetPort" .name .own) -}}
+{{- fail (printf "service.extraPorts: %s exposes the cluster port %s, where an attacker could impersonate a node; choose another targetPort" .name .own) -}}
 {{- end -}}
 {{- range list (printf "the name %s" .name) (printf "%s port %d" .protocol (int .port)) -}}
 {{- if hasKey $taken . -}}
@@ -71,7 +71,7 @@
 {{- end -}}
 {{- range $name, $port := include "carillon.adminPorts" . | fromYaml -}}
 {{- if not $port -}}
-{{- fail (printf "config.admin.%sbind has port 0, and a service can't lead to a free port: name one" (eq $name "console" | ternary "http." "")) -}}
+{{- fail (printf "config.admin.%sbind has port 0, but a Service needs a fixed port: specify one" (eq $name "console" | ternary "http." "")) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
@@ -79,7 +79,7 @@
 {{- define "carillon.checks.webSocket" -}}
 {{- range $name := list "ingress" "httpRoute" -}}
 {{- if and (get $.Values $name | default dict).enabled (not (include "carillon.webSocket" $)) -}}
-{{- fail (printf "%s leads to the listener ws, which is not there: set listeners.ws.enabled" $name) -}}
+{{- fail (printf "%s routes to the listener ws, which is disabled: set listeners.ws.enabled" $name) -}}
 {{- end -}}
 {{- end -}}
 {{- if and (.Values.httpRoute).enabled (not .Values.httpRoute.parentRefs) -}}
@@ -90,12 +90,12 @@
 {{- define "carillon.checks.updateStrategy" -}}
 {{- with .Values.updateStrategy -}}
 {{- if and (eq (toString .type) "OnDelete") .rollingUpdate -}}
-{{- fail "updateStrategy.rollingUpdate does not go with the type OnDelete: take one of them away" -}}
+{{- fail "updateStrategy.rollingUpdate conflicts with the type OnDelete: remove one of them" -}}
 {{- end -}}
 {{- $copies := int $.Values.cluster.replicas -}}
 {{- $most := max 1 (div (sub $copies 1) 2) -}}
 {{- if gt (int (.rollingUpdate).maxUnavailable) $most -}}
-{{- fail (printf "updateStrategy.rollingUpdate.maxUnavailable would stop the majority of %d copies (cluster.replicas): set %d at most" $copies $most) -}}
+{{- fail (printf "updateStrategy.rollingUpdate.maxUnavailable would break the quorum of %d replicas (cluster.replicas): set %d at most" $copies $most) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
@@ -105,7 +105,7 @@
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "carillon.fullname" .) -}}
 {{- $persistent := not (empty .spec.volumeClaimTemplates) -}}
 {{- if ne $persistent (not (empty (include "carillon.persistent" $))) -}}
-{{- fail (printf "persistence.enabled is %t for the nodes that run, and no upgrade can change that: keep it, or install another release" $persistent) -}}
+{{- fail (printf "persistence.enabled is %t for the running nodes and cannot be changed in an upgrade: keep it, or install another release" $persistent) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
@@ -122,7 +122,7 @@ ready any more. A mere rendering does not see the cluster, and finds nothing wro
 {{- $pod := lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name .) -}}
 {{- range (dig "status" "conditions" list $pod) -}}
 {{- if and (eq .type "Ready") (eq .status "True") -}}
-{{- fail (printf "replicaCount %d would stop %s, which has data still. Let it give that up, and wait until it is not ready: kubectl exec -n %s %s -- touch /var/lib/carillon/leave" (int $.Values.replicaCount) $pod.metadata.name $.Release.Namespace $pod.metadata.name) -}}
+{{- fail (printf "replicaCount %d would stop %s, which still holds replicas. Decommission it first, and wait until it is not ready: kubectl exec -n %s %s -- touch /var/lib/carillon/leave" (int $.Values.replicaCount) $pod.metadata.name $.Release.Namespace $pod.metadata.name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -2,10 +2,10 @@
 {{- define "carillon.unused" -}}
 {{- with .Values.tls }}
 {{- if and (or .secretName .certManager.enabled (ne .clientAuth "none")) (not (include "carillon.usesTls" $)) }}
-- tls: no listener has it; enable listeners.mqtts, wss or mqttsns
+- tls: no listener uses it; enable listeners.mqtts, wss or mqttsns
 {{- end }}
 {{- if and .clientCaSecretName (eq .clientAuth "none") }}
-- tls.clientCaSecretName: nobody is asked for a certificate; set tls.clientAuth
+- tls.clientCaSecretName: client certificates are not requested; set tls.clientAuth
 {{- end }}
 {{- end }}
 {{- with .Values.networkPolicy }}
@@ -16,7 +16,7 @@
 {{- end }}
 {{- end }}
 {{- if and .Values.serviceAccount.name .Values.serviceAccount.annotations }}
-- serviceAccount.annotations: {{ .Values.serviceAccount.name }} is not made by this chart
+- serviceAccount.annotations: {{ .Values.serviceAccount.name }} is not created by this chart
 {{- end }}
 {{- if and (not (include "carillon.service.external" .)) (ne .Values.service.externalTrafficPolicy "Cluster") }}
 - service.externalTrafficPolicy: service.type is ClusterIP
@@ -38,12 +38,12 @@
 {{- if and .Values.persistence.storageClassName (not (include "carillon.persistent" .)) }}
 - persistence.storageClassName: persistence.enabled is false
 {{- end }}
-{{- if hasKey (.Values.config.cluster | default dict) "founders" }}
-- config.cluster.founders: they are the first replicaCount pods
+{{- range $key, $_ := pick (.Values.config.cluster | default dict) "founders" "initialMembers" }}
+- config.cluster.{{ $key }}: the initial members are the first replicaCount pods
 {{- end }}
 {{- if or (.Values.global).storageClass (.Values.global).defaultStorageClass }}
 {{- if not .Values.persistence.storageClassName }}
-- global.storageClass: volumes can't change theirs in an upgrade; set persistence.storageClassName
+- global.storageClass: an upgrade cannot change the class of existing volumes; set persistence.storageClassName
 {{- end }}
 {{- end }}
 {{- end }}

@@ -15,7 +15,7 @@ Requires(post): /usr/sbin/useradd
 
 %description
 Speaks MQTT 3.1, 3.1.1 and 5.0 over TCP, TLS and WebSocket, and MQTT-SN.
-What it acknowledges is stored. It brings its own Java.
+Acknowledged messages are durable. Includes a Java runtime.
 
 %install
 cp -a %{carillon_root}/. %{buildroot}

@@ -3,7 +3,7 @@
 node:
   dataDir: /var/lib/carillon
 
-# Only this host reaches the broker. For others, take the # from these lines, restart, and add users:
+# The broker listens on loopback only. For remote clients, uncomment these lines, restart, and add users:
 #   sudo -u carillon touch /var/lib/carillon/users      # before the restart
 #   sudo carillonctl user add NAME
 #listeners:

@@ -47,7 +47,7 @@ java_not_found() {
     {
         echo "${0##*/}: Java $java_wanted or newer is needed and none was found."
         echo "Looked at $1 and found${looked_at:- no Java at all.}"
-        echo "Install one, or set CARILLON_JAVA_HOME to its folder (the one that holds bin/java)."
+        echo "Install one, or set CARILLON_JAVA_HOME to the directory that contains bin/java."
     } >&2
     exit 1
 }

@@ -1,5 +1,5 @@
 title: Clients and traffic
-help: Who is connected, what is published, and what becomes of it.
+help: Connections, message rates, latency and session state.
 rows:
   - title: Connections
     panels:
@@ -10,37 +10,37 @@ rows:
           clients: sum(carillon_clients_connected{$on})
           with a durable session: sum(carillon_sessions_connected{$on})
       - timeseries: CONNECT
-        help: How attempts to connect end.
+        help: Connection attempts by outcome.
         unit: cps
         query: sum by (outcome) (rate(carillon_connects_total{$on}[$__rate_interval]))
         legend: "{{outcome}}"
-      - timeseries: Log-ins with a password
-        help: How passwords are judged. Many failures from few clients are somebody who guesses.
+      - timeseries: Password logins
+        help: Password checks by outcome. Many failures from few clients suggest a brute-force attack.
         unit: cps
         query: sum by (outcome) (rate(carillon_logins_total{$on}[$__rate_interval]))
         legend: "{{outcome}}"
       - timeseries: Disconnected by the broker
-        help: taken-over is the same client id at another connection, keep-alive a client that went silent.
+        help: taken-over means that another connection used the client ID; keep-alive means that the client timed out.
         unit: cps
         query: sum by (cause) (rate(carillon_disconnects_total{$on}[$__rate_interval]))
         legend: "{{cause}}"
-      - timeseries: Turned away
-        help: Connections that did not get as far as CONNECT.
+      - timeseries: Rejected connections
+        help: Connections that failed before CONNECT.
         unit: cps
         queries:
-          too many: sum(rate(carillon_connections_over_limit_total{$on}[$__rate_interval]))
-          too many a second: sum(rate(carillon_connections_over_rate_total{$on}[$__rate_interval]))
+          connection limit: sum(rate(carillon_connections_over_limit_total{$on}[$__rate_interval]))
+          rate limit: sum(rate(carillon_connections_over_rate_total{$on}[$__rate_interval]))
           no PROXY header: sum(rate(carillon_proxy_refusals_total{$on}[$__rate_interval]))
-          not accepted by the system: sum(rate(carillon_accept_failures_total{$on}[$__rate_interval]))
+          accept errors: sum(rate(carillon_accept_failures_total{$on}[$__rate_interval]))
           TLS: sum(rate(carillon_tls_failures_total{$on}[$__rate_interval]))
           WebSocket: sum(rate(carillon_websocket_refusals_total{$on}[$__rate_interval]))
       - timeseries: Subscriptions
-        help: Those of all clients; shared ones are among them.
+        help: All subscriptions, including shared subscriptions.
         queries:
           all: sum(carillon_subscriptions{$on})
           shared: sum(carillon_subscriptions_shared{$on})
-      - timeseries: Publishers paused
-        help: Times that the broker stopped reading from a publisher, as subscribers, disks or other nodes could not follow.
+      - timeseries: Backpressure
+        help: How often publishers were paused because subscribers, disks or other nodes could not keep up.
         unit: cps
         query: sum by (node) (rate(carillon_publishers_paused_total{$on}[$__rate_interval]))
         legend: "{{node}}"
@@ -59,7 +59,7 @@ rows:
         query: sum by (qos) (rate(carillon_publishes_total{$on,direction="sent"}[$__rate_interval]))
         legend: QoS {{qos}}
       - timeseries: Payload
-        help: Bytes of applications, without topics and headers.
+        help: Payload bytes, excluding topics and headers.
         unit: Bps
         query: sum by (direction) (rate(carillon_publish_payload_bytes_total{$on}[$__rate_interval]))
         legend: "{{direction}}"
@@ -78,38 +78,38 @@ rows:
         unit: mps
         query: sum by (cause) (rate(carillon_dropped_total{$on}[$__rate_interval]))
         legend: "{{cause}}"
-      - timeseries: Not accepted
-        help: Messages and subscriptions that were refused, and messages that came twice.
+      - timeseries: Rejected
+        help: Rejected messages and subscriptions, and discarded duplicates.
         unit: mps
         queries:
           "message: {{cause}}": sum by (cause) (rate(carillon_publishes_refused_total{$on}[$__rate_interval]))
           "subscription: {{cause}}": sum by (cause) (rate(carillon_subscriptions_refused_total{$on}[$__rate_interval]))
           repeated: sum(rate(carillon_publishes_duplicate_total{$on}[$__rate_interval]))
       - heatmap: Publish to delivery
-        help: How long messages take to connected subscribers of the same node. The stronger the colour, the more.
+        help: Latency distribution for connected subscribers on the publisher's node.
         unit: s
         query: sum by (le) (increase(carillon_delivery_seconds_bucket{$on}[$__rate_interval]))
       - heatmap: Publish to acknowledgement
-        help: How long publishers wait for PUBACK and PUBREC. The stronger the colour, the more.
+        help: Latency distribution from PUBLISH to PUBACK or PUBREC.
         unit: s
         query: sum by (le) (increase(carillon_acknowledgement_seconds_bucket{$on}[$__rate_interval]))
-  - title: What is kept
+  - title: Stored state
     panels:
       - timeseries: Durable sessions
-        help: Sessions that outlive their connections.
+        help: Persistent sessions, connected or offline.
         queries:
           all: sum(carillon_sessions{$on})
           connected: sum(carillon_sessions_connected{$on})
       - timeseries: Queues
-        help: Messages that wait for clients with durable sessions.
+        help: Messages queued for durable sessions.
         query: sum by (node) (carillon_queue_messages{$on})
         legend: "{{node}}"
-      - timeseries: Oldest in a queue
-        help: How long the oldest of these messages has waited. It grows while a client is away.
+      - timeseries: Oldest queued message
+        help: Age of the oldest queued message. It grows while a client is offline.
         unit: s
         query: max by (node) (carillon_queue_oldest_seconds{$on})
         legend: "{{node}}"
-      - timeseries: Unacknowledged
+      - timeseries: In flight
         help: QoS 1 and 2 messages that clients were sent and have not acknowledged.
         query: sum by (session) (carillon_in_flight_messages{$on})
         legend: "{{session}} sessions"
@@ -118,7 +118,7 @@ rows:
         query: sum(carillon_retained_messages{$on})
         legend: retained
       - timeseries: Sessions and wills
-        help: Sessions that ended by their expiry, and wills that were published for clients that vanished.
+        help: Expired sessions and published last will messages.
         unit: cps
         queries:
           sessions expired: sum(rate(carillon_sessions_expired_total{$on}[$__rate_interval]))

@@ -1,48 +1,48 @@
 title: Storage
-help: What acknowledgements wait for, and how much room is left.
+help: Write latency, disk capacity and sinks.
 rows:
   - title: Now
     panels:
       - stat: Failed stores
-        help: Nodes that store nothing more, as a write has failed. Their logs say why.
+        help: Nodes that reject writes after a storage failure. See their logs for the cause.
         query: sum(carillon_store_failed{$on})
         steps: {0: green, 1: red}
-      - stat: Least room
-        help: What the fullest disk has left before messages are refused (storage.diskFreeMin).
+      - stat: Lowest disk headroom
+        help: Space left on the fullest disk before messages are rejected (storage.diskFreeMin).
         unit: bytes
         query: min(carillon_disk_free_bytes{$on} - carillon_disk_free_min_bytes{$on})
         steps: {0: red, 1073741824: green}
-      - stat: Held back
-        help: Nodes whose store makes writes wait until its tables are in shape.
+      - stat: Write stalls
+        help: Nodes that throttle writes until compaction catches up.
         query: count((carillon_store_writes_slowed{$on} + carillon_store_writes_stopped{$on}) > 0) or vector(0)
         steps: {0: green, 1: orange}
       - stat: Slowest disk
-        help: How long one in a hundred syncs takes at the node where that is longest.
+        help: The highest p99 fsync latency of any node.
         unit: s
         query: max(histogram_quantile(0.99, sum by (node, le) (rate(carillon_log_sync_seconds_bucket{$on}[$__rate_interval])))) > 0 or vector(0)
         steps: {0: green, 0.1: orange, 0.5: red}
       - stat: In queues
-        help: Messages that wait for clients, in bytes.
+        help: Size of all queued messages.
         unit: bytes
         query: sum(carillon_queue_bytes{$on})
       - stat: Retained
         help: Retained messages, in bytes.
         unit: bytes
         query: sum(carillon_retained_bytes{$on})
-  - title: Becoming durable
+  - title: Write path
     panels:
       - timeseries: Commit
-        help: From the writing of a record until it is durable; in a cluster, on a majority of its replicas.
+        help: Latency from appending a record until it is durable; in a cluster, on a quorum of replicas.
         unit: s
         queries:
-          "{{node}} half": histogram_quantile(0.5, sum by (node, le) (rate(carillon_commit_seconds_bucket{$on}[$__rate_interval])))
+          "{{node}} median": histogram_quantile(0.5, sum by (node, le) (rate(carillon_commit_seconds_bucket{$on}[$__rate_interval])))
           "{{node}} 99 %": histogram_quantile(0.99, sum by (node, le) (rate(carillon_commit_seconds_bucket{$on}[$__rate_interval])))
-      - heatmap: Syncs of the disk
-        help: How long the disk takes. The stronger the colour, the more.
+      - heatmap: Disk syncs
+        help: Distribution of fsync latency.
         unit: s
         query: sum by (le) (increase(carillon_log_sync_seconds_bucket{$on}[$__rate_interval]))
-      - timeseries: Records for each sync
-        help: How many records share one wait for the disk. The more there is to do, the more do.
+      - timeseries: Records per sync
+        help: Group commit size. It grows with load.
         query: rate(carillon_log_records_total{$on}[$__rate_interval]) / rate(carillon_log_syncs_total{$on}[$__rate_interval])
         legend: "{{node}}"
       - timeseries: Records
@@ -55,60 +55,60 @@ rows:
         unit: mps
         query: rate(carillon_queued_total{$on}[$__rate_interval])
         legend: "{{node}}"
-      - timeseries: Waits for the disk
-        help: What is written and not durable yet. Publishers pause where it grows.
+      - timeseries: Uncommitted bytes
+        help: Data written but not yet durable. Growth triggers backpressure on publishers.
         unit: bytes
         query: carillon_log_uncommitted_bytes{$on}
         legend: "{{node}}"
-  - title: Room
+  - title: Capacity
     panels:
       - timeseries: Free disk
-        help: Bytes that are free on the disks of the stores.
+        help: Free space on each store's disk.
         unit: bytes
         query: carillon_disk_free_bytes{$on}
         legend: "{{node}}"
       - timeseries: Size of the store
-        help: All files of the store, its log included.
+        help: All files of the store, including its write-ahead log.
         unit: bytes
         query: carillon_store_bytes{$on}
         legend: "{{node}}"
       - timeseries: Keys
-        help: Entries of the store, about.
+        help: Estimated number of keys in the store.
         query: carillon_store_keys{$on}
         legend: "{{node}}"
-      - timeseries: Left to compact
-        help: What the store still has to rewrite. Where it grows for hours the disk is too slow.
+      - timeseries: Compaction backlog
+        help: Bytes pending compaction. If this grows for hours, the disk is too slow.
         unit: bytes
         query: carillon_store_compaction_pending_bytes{$on}
         legend: "{{node}}"
       - timeseries: Memory of the store
-        help: Changes that are in its log only, and tables that are kept in memory. Both are outside the Java heap.
+        help: Write buffers and block cache. Both are off-heap.
         unit: bytes
         queries:
           "{{node}} changes": carillon_store_memory_bytes{$on}
           "{{node}} tables": carillon_store_cache_bytes{$on}
       - timeseries: Compactions
-        help: How many run.
+        help: Running compactions.
         query: carillon_store_compactions{$on}
         legend: "{{node}}"
   - title: Sinks
     panels:
-      - timeseries: Passed on
-        help: Messages a second that the target of each sink has taken.
+      - timeseries: Forwarded
+        help: Messages per second written to each sink's target.
         queries:
           "{{sink}}": sum by (sink) (rate(carillon_sink_passed_total{$on}[$__rate_interval])) or on () vector(0)
-      - timeseries: Waiting for targets
+      - timeseries: Sink backlog
         help: Messages in the queues of each sink.
         queries:
           "{{sink}}": sum by (sink) (carillon_sink_waiting_messages{$on}) or on () vector(0)
           "{{sink}} dead letters": sum by (sink) (carillon_sink_dead_letter_queue_messages{$on}) or on () vector(0)
-      - timeseries: Oldest waiting message
-        help: How far each sink is behind.
+      - timeseries: Sink lag
+        help: Age of each sink's oldest queued message.
         unit: s
         queries:
           "{{sink}}": max by (sink) (carillon_sink_oldest_age_seconds{$on}) or on () vector(0)
-      - timeseries: Trouble of sinks
-        help: Failed tries, messages that a target refuses for good, and those dropped at a full queue, each a second.
+      - timeseries: Sink errors
+        help: Failed attempts, dead letters and messages dropped at a full queue, per second.
         queries:
           "{{sink}} retries": sum by (sink) (rate(carillon_sink_retries_total{$on}[$__rate_interval])) or on () vector(0)
           "{{sink}} dead letters": sum by (sink) (rate(carillon_sink_dead_letters_total{$on}[$__rate_interval])) or on () vector(0)

@@ -72,11 +72,10 @@ final class Standalone implements Deployment {
             throw new StartException(
                     "node.dataDir "
                             + dataDir
-                            + " is that of "
+                            + " belongs to cluster node "
                             + held.from().node()
-                            + ", a node of a cluster, and cluster.enabled is false: set it to true."
-                            + " Only if the node is to leave its cluster for good, see what"
-                            + " --make-standalone says");
+                            + ", but cluster.enabled is false: set it to true. To leave the cluster permanently, use"
+                            + " --make-standalone");
         }
     }
 

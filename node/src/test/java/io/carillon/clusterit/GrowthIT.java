@@ -83,7 +83,7 @@ final class GrowthIT {
 
         alone.launch();
         assertEquals(1, alone.process().awaitExit());
-        alone.awaitOutput("a node of a cluster, and cluster.enabled is false: set it to true");
+        alone.awaitOutput(", but cluster.enabled is false: set it to true");
         refuses(others.getFirst(), "this node has no replica of shard 0");
         refuses(first, "NOTHING HAS BEEN CHANGED");
         first.command("--make-standalone", "--yes");

@@ -64,7 +64,7 @@ final class ScaleIT {
                 added.forEach(node -> node.awaitOutput("may be stopped for good"));
                 traffic.awaitAcknowledgements(SOME);
                 added.forEach(ClusterNode::terminate);
-                first.forEach(node -> node.awaitOutput("the cluster has 3 nodes from now on"));
+                first.forEach(node -> node.awaitOutput("cluster size changed to 3 nodes"));
                 first.getFirst().process().kill9();
                 traffic.awaitAcknowledgements(SOME);
                 first.getFirst().launch();

@@ -78,7 +78,7 @@ final class UnevenSettingsIT {
         publisher.publishing(large).orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
         publisher.publish(small);
         odd.process().kill9();
-        cluster.node(1).awaitOutput("node node-3 (" + odd.host().address() + ":5702) is gone");
+        cluster.node(1).awaitOutput("node node-3 (" + odd.host().address() + ":5702) is down");
         cluster.awaitReady();
         TestClient back = clients.open(cluster.node(1), durable);
         assertTrue(back.connect());

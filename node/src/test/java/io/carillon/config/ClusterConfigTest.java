@@ -108,12 +108,11 @@ final class ClusterConfigTest {
                 "cluster.publicAddress=0.0.0.0:1 | is not an address to connect to",
                 "cluster.seeds=a:1,b:0 | 'b:0' is not an address to connect to",
                 "cluster.seeds=a | 'a' is not HOST:PORT",
-                "cluster.size=2 | cluster.replicas: 3 copies need as many nodes, and cluster.size"
-                        + " is 2",
+                "cluster.size=2 | cluster.replicas: 3 replicas need as many nodes, but cluster.size is 2",
                 "cluster.replicas=4 | '4' is not one of 1, 2, 3, 5",
-                "cluster.replicas=5 | 5 copies need as many nodes, and cluster.size is 3",
-                "cluster.founders=n1,n2 | cluster.founders: name all 3 (cluster.size) of them once",
-                "cluster.founders=n1,n2,n1 | cluster.founders: name all 3",
+                "cluster.replicas=5 | 5 replicas need as many nodes, but cluster.size is 3",
+                "cluster.founders=n1,n2 | cluster.founders: list all 3 (cluster.size) initial members exactly once",
+                "cluster.founders=n1,n2,n1 | cluster.founders: list all 3",
                 "cluster.drainTimeout=30s | has to be shorter than node.shutdownTimeout",
                 "cluster.discovery=multicast | is not one of seeds, dns, kubernetes",
                 "cluster.discovery=dns | cluster.discovery dns needs cluster.dns.name: ",
@@ -139,7 +138,7 @@ final class ClusterConfigTest {
                         "cluster.discovery=kubernetes");
         assertEquals(5, problems.size(), problems.toString());
         assertTrue(
-                problems.getFirst().startsWith("a node of a cluster needs node.name: "),
+                problems.getFirst().startsWith("a cluster node needs node.name: "),
                 problems.toString());
     }
 

@@ -179,16 +179,16 @@ final class ChartIT {
             delimiter = '|',
             textBlock =
                     """
-                    {resources: {limits: null}} | without resources.limits.memory each node takes all memory
-                    {tls: {secretName: t}} | - tls: no listener has it
-                    {config: {cluster: {founders: a}}} | - config.cluster.founders: they are
-                    {global: {storageClass: fast}} | - global.storageClass: volumes can't
+                    {resources: {limits: null}} | without resources.limits.memory each node sizes itself for all
+                    {tls: {secretName: t}} | - tls: no listener uses it
+                    {config: {cluster: {founders: a}}} | - config.cluster.founders: the initial members are
+                    {global: {storageClass: fast}} | - global.storageClass: an upgrade cannot
                     {networkPolicy: {enabled: false, clientsFrom: [{podSelector: {}}]}} | - networkPolicy: it is not enabled
                     {networkPolicy: {adminFrom: [{podSelector: {}}]}} | set config.admin.bind or config.admin.http.bind
                     {service: {loadBalancerIP: 192.0.2.1}} | - service.loadBalancerIP: service.type is ClusterIP
                     {service: {nodePorts: {mqtt: 31883}}} | - service.nodePorts.mqtt: service.type is ClusterIP
                     {service: {type: NodePort, nodePorts: {mqtts: 31883}}} | - service.nodePorts.mqtts: that listener is not enabled
-                    {persistence: {enabled: false}} | a node's data goes with its pod
+                    {persistence: {enabled: false}} | a node's data is deleted with its pod
                     {persistence: {enabled: false, storageClassName: fast}} | - persistence.storageClassName: persistence.enabled is false
                     {updateStrategy: {type: OnDelete}} | until you delete its pod
                     """)
@@ -222,10 +222,10 @@ final class ChartIT {
                     replicaCont: 5 | additional properties 'replicaCont' not allowed
                     replicaCount: three | got string, want integer
                     cluster: {replicas: 4} | value must be one of 1, 2, 3, 5
-                    replicaCount: 1 | 3 copies need as many nodes, and replicaCount is 1
+                    replicaCount: 1 | 3 replicas need as many nodes, but replicaCount is 1
                     config: {mqqt: {maxQos: 1}} | additional properties 'mqqt' not allowed
                     config: {node: {shutdownTimeout: 5m}} | set shutdownTimeoutSeconds
-                    config: {cluster: {size: 5}} | config.cluster.size is not for you to set: set replicaCount
+                    config: {cluster: {size: 5}} | config.cluster.size is managed by the chart: set replicaCount
                     listeners: {mqtts: {enabled: true}} | need a certificate: set tls.secretName
                     tls: {clientAuth: required} | needs tls.clientCaSecretName
                     nodeTls: {certManager: {enabled: true}} | nodeTls.certManager needs issuerRef.name
@@ -233,16 +233,16 @@ final class ChartIT {
                     commonLabels: {app.kubernetes.io/name: mqtt} | commonLabels can't have app.kubernetes.io/name
                     commonLabels: {team: two words} | /commonLabels/team': 'two words' does not match pattern
                     service: {loadBalancerIP: mqtt.example.org} | /loadBalancerIP': 'mqtt.example.org' does not match pattern
-                    service: {nodePorts: {mqqt: 31883}} | service.nodePorts.mqqt: no such listener can be reached; there are mqtt, ws
+                    service: {nodePorts: {mqqt: 31883}} | service.nodePorts.mqqt: no such listener is exposed; use one of mqtt, ws
                     service: {extraPorts: [{name: rest}]} | missing property 'port'
                     service: {extraPorts: [{name: ws, port: 80}]} | the name ws is taken by ws
                     service: {extraPorts: [{name: rest, port: 1883, targetPort: 80}]} | TCP port 1883 is taken by mqtt; give rest another one
-                    service: {extraPorts: [{name: peers, port: 7701}]} | peers leads to the port messages, where anybody could pass for a node
+                    service: {extraPorts: [{name: peers, port: 7701}]} | peers exposes the cluster port messages, where an attacker could impersonate a node
                     config: {admin: {http: {bind: "0.0.0.0:0"}}} | config.admin.http.bind has port 0
-                    {ingress: {enabled: true}, listeners: {ws: {enabled: false}}} | ingress leads to the listener ws, which is not there
+                    {ingress: {enabled: true}, listeners: {ws: {enabled: false}}} | ingress routes to the listener ws, which is disabled
                     httpRoute: {enabled: true} | httpRoute needs parentRefs
-                    updateStrategy: {type: OnDelete, rollingUpdate: {partition: 1}} | does not go with the type OnDelete
-                    updateStrategy: {rollingUpdate: {maxUnavailable: 2}} | would stop the majority of 3 copies (cluster.replicas): set 1 at most
+                    updateStrategy: {type: OnDelete, rollingUpdate: {partition: 1}} | conflicts with the type OnDelete
+                    updateStrategy: {rollingUpdate: {maxUnavailable: 2}} | would break the quorum of 3 replicas (cluster.replicas): set 1 at most
                     livenessProbe: {periodSecond: 1} | additional properties 'periodSecond' not allowed
                     sidecars: [{name: proxy}] | missing property 'image'
                     """)

@@ -32,7 +32,7 @@ final class NodeCertificatesIT {
     private static final String SECRET = "carillon-node-tls-generated";
 
     /** Helm shows the notes only, which say so of nodes without certificates. */
-    private static final String WITHOUT = "Messages between nodes travel in plain text";
+    private static final String WITHOUT = "Traffic between nodes is in plain text";
 
     @TempDir Path folder;
     private EmptyKubernetes kubernetes;

@@ -216,7 +216,7 @@ public final class PeerLinks {
             }
         }
         for (InboundConnection each : List.copyOf(accepted)) {
-            each.close("this node stops");
+            each.close("this node is stopping");
         }
     }
 

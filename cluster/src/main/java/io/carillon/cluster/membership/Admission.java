@@ -71,13 +71,13 @@ record Admission(Map<NodeId, MemberCard> accepted, Map<MemberCard, String> refus
     }
 
     private static String superseded(MemberCard by) {
-        return "node "
+        return "a newer instance of node "
                 + by.node()
-                + " has been started again (boot "
+                + " has started (boot "
                 + by.incarnation().boot()
                 + ", at "
                 + by.peer()
-                + "); if that was not meant, stop one of the two";
+                + "); if that is unintended, stop one of the two";
     }
 
     private static String conflict(MemberCard member, MemberCard other) {
@@ -93,7 +93,7 @@ record Admission(Map<NodeId, MemberCard> accepted, Map<MemberCard, String> refus
         if (!member.release().worksWith(other.release())) {
             return "its release "
                     + member.release()
-                    + " does not work with release "
+                    + " is incompatible with release "
                     + other.release()
                     + " of node "
                     + other.node()
@@ -105,16 +105,16 @@ record Admission(Map<NodeId, MemberCard> accepted, Map<MemberCard, String> refus
         if (!member.incarnation().disk().equals(other.incarnation().disk())) {
             return "the name "
                     + member.node()
-                    + " is taken by the node at "
+                    + " is in use by the node at "
                     + other.peer()
-                    + " with another data directory; give each node a node.name of its own";
+                    + " with another data directory; give each node a unique node.name";
         }
         if (supersedes(other, member)) {
             return superseded(other);
         }
         return "node "
                 + member.node()
-                + " runs already at "
+                + " is already running at "
                 + other.peer()
                 + " with this data directory (boot "
                 + other.incarnation().boot()

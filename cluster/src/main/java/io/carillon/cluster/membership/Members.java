@@ -155,14 +155,14 @@ public final class Members {
         loop.assertInside();
         if (nodes < Math.max(1, present.size())) {
             throw new IllegalArgumentException(
-                    "a cluster of "
+                    "cannot shrink the cluster to "
                             + nodes
                             + " while "
                             + present.size()
-                            + " nodes are there; stop those that shall go first");
+                            + " nodes are running; stop the departing nodes first");
         }
         size = nodes;
-        LOG.info("the cluster has {} nodes from now on", nodes);
+        LOG.info("cluster size changed to {} nodes", nodes);
         tellMajority();
     }
 
@@ -238,7 +238,7 @@ public final class Members {
         }
         Long since = missing.get(peer.node());
         if (since == null) {
-            LOG.info("node {} is missing in the list of members, and answers", peer.node());
+            LOG.info("node {} is missing from the member list but still responds", peer.node());
             missing.put(peer.node(), looks);
             return true;
         }
@@ -295,13 +295,13 @@ public final class Members {
 
     private void tellLeft(Peer peer) {
         if (!present.isEmpty()) { // else it is this one that leaves
-            LOG.info("node {} ({}) is gone", peer.node(), peer.address());
+            LOG.info("node {} ({}) is down", peer.node(), peer.address());
         }
         listeners.forEach(listener -> listener.left(peer));
     }
 
     private void tellJoined(Peer peer) {
-        LOG.info("node {} ({}) is there", peer.node(), peer.address());
+        LOG.info("node {} ({}) is up", peer.node(), peer.address());
         listeners.forEach(listener -> listener.joined(peer));
     }
 
@@ -312,12 +312,12 @@ public final class Members {
         }
         majority = now;
         if (now) {
-            LOG.info("{} of {} nodes are a majority", present.size(), size);
+            LOG.info("quorum reached: {} of {} nodes are reachable", present.size(), size);
         } else if (present.isEmpty()) {
             LOG.info("node {} has left the cluster", self.node());
         } else {
             LOG.warn(
-                    "{} of {} nodes are no majority: no clients are taken until more come back",
+                    "no quorum: {} of {} nodes are reachable; rejecting connections until quorum is restored",
                     present.size(),
                     size);
         }
@@ -328,7 +328,7 @@ public final class Members {
         now.forEach(
                 (card, reason) -> {
                     if (!refused.containsKey(card)) {
-                        LOG.warn("node {} ({}) is refused: {}", card.node(), card.peer(), reason);
+                        LOG.warn("node {} ({}) is rejected: {}", card.node(), card.peer(), reason);
                     }
                 });
         refused = now;

@@ -13,7 +13,7 @@ public record LeaderBalanceSettings(long settleMillis, long pauseMillis, long re
 
     public LeaderBalanceSettings {
         if (settleMillis < 0 || pauseMillis < 0 || restMillis < 0) {
-            throw new IllegalArgumentException("times of the balance can't be negative");
+            throw new IllegalArgumentException("leader balancing intervals cannot be negative");
         }
     }
 

@@ -142,12 +142,12 @@ public final class ReassignmentPlanner {
             while (placementPlan.size(index) < wanted) {
                 NodePlacement placement = placementPlan.idlest(index);
                 if (placement == null) {
-                    blocked.put(shard.shard(), "it waits for a node that is away");
+                    blocked.put(shard.shard(), "waiting for a node that is down");
                     return;
                 }
                 placementPlan.assign(index, placement);
             }
-            begin(index, "voters are missing, leave or are gone");
+            begin(index, "replicas are missing, or on retiring or removed nodes");
         }
 
         /** Zones, then loads; where all voters are there, so that nothing is at risk meanwhile. */
@@ -158,7 +158,7 @@ public final class ReassignmentPlanner {
                 String reason = "to spread over zones";
                 if (move == null) {
                     move = placementPlan.even(i -> mayImprove(i, begun));
-                    reason = "to even out loads";
+                    reason = "to balance load";
                 }
                 if (move == null) {
                     return;
@@ -182,9 +182,9 @@ public final class ReassignmentPlanner {
             if (reachable(shard) < majority) {
                 blocked.put(
                         shard.shard(),
-                        "a majority of its voters is not there: "
+                        "no quorum among its replicas "
                                 + shard.voters()
-                                + "; bring them back, or recover by hand if they are gone for good");
+                                + "; restart those nodes, or use disaster recovery if they are permanently lost");
             } else if (running.size() + begin.size() < settings.movesMax()) {
                 begin.add(
                         new Reassignment(

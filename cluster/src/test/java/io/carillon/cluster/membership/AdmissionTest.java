@@ -38,8 +38,8 @@ class AdmissionTest {
         Admission admission = Admission.of(List.of(card(1), other));
         assertEquals(List.of(card(1)), accepted(admission));
         assertEquals(
-                "the name node-1 is taken by the node at 127.0.0.1:9001 with another data"
-                        + " directory; give each node a node.name of its own",
+                "the name node-1 is in use by the node at 127.0.0.1:9001 with another data directory; give"
+                        + " each node a unique node.name",
                 admission.refused().get(other));
     }
 
@@ -69,8 +69,8 @@ class AdmissionTest {
         Admission admission = Admission.of(List.of(card(1), next, former));
         assertEquals(List.of(card(1), next), accepted(admission));
         assertEquals(
-                "its release 1.3.0 does not work with release 1.5.3 of node node-2; upgrade by one"
-                        + " minor version at a time",
+                "its release 1.3.0 is incompatible with release 1.5.3 of node node-2; upgrade by one minor"
+                        + " version at a time",
                 admission.refused().get(former));
         MemberCard major = ofRelease(card(3), "2.4.0");
         assertTrue(Admission.of(List.of(card(1), major)).refused().containsKey(major));

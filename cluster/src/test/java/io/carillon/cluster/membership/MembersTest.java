@@ -202,7 +202,7 @@ class MembersTest {
         IllegalArgumentException refusal =
                 on(() -> assertThrows(IllegalArgumentException.class, () -> members.resize(1)));
         assertEquals(
-                "a cluster of 1 while 2 nodes are there; stop those that shall go first",
+                "cannot shrink the cluster to 1 while 2 nodes are running; stop the departing nodes first",
                 refusal.getMessage());
     }
 
@@ -225,8 +225,8 @@ class MembersTest {
         update(card(1), card(2), card(3));
         assertEquals(
                 List.of(
-                        "expelled: node node-1 has been started again (boot 2, at 127.0.0.1:9800);"
-                                + " if that was not meant, stop one of the two"),
+                        "expelled: a newer instance of node node-1 has started (boot 2, at 127.0.0.1:9800); if that"
+                                + " is unintended, stop one of the two"),
                 script.lines);
     }
 

@@ -140,7 +140,7 @@ class ReassignmentPlannerTest {
         ReassignmentPlan plan = plan();
         shards.stream()
                 .filter(each -> each.isHeldBy(Cases.node(0)) && !each.isHeldBy(Cases.node(3)))
-                .forEach(each -> assertTrue(plan.blocked().get(each.shard()).contains("away")));
+                .forEach(each -> assertTrue(plan.blocked().get(each.shard()).contains("is down")));
     }
 
     @Test

@@ -7,9 +7,8 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 
 /**
- * An MQTT broker in this JVM: a standalone node that keeps everything in memory. It has the
- * listeners {@code tcp} and {@code websocket} on free ports of 127.0.0.1. Any number may run at
- * once, and any thread may call.
+ * An embedded, in-memory MQTT broker. By default its listeners {@code tcp} and {@code websocket}
+ * bind free ports on 127.0.0.1. Instances are thread-safe, and several can run in one JVM.
  */
 public final class Carillon implements AutoCloseable {
     private final Broker broker;
@@ -18,16 +17,16 @@ public final class Carillon implements AutoCloseable {
         this.broker = broker;
     }
 
-    /** Starts a broker; on return it accepts clients. */
+    /** Starts a broker and returns once it accepts clients. */
     public static Carillon start() {
         return start(Map.of());
     }
 
     /**
-     * Starts a broker with these settings; on return it accepts clients.
+     * Starts a broker with these settings and returns once it accepts clients.
      *
-     * @param settings by the keys of {@code carillon.yaml}, such as {@code mqtt.maxQos}
-     * @throws IllegalArgumentException if a setting is wrong, or needs what this broker lacks
+     * @param settings values by {@code carillon.yaml} key, such as {@code mqtt.maxQos}
+     * @throws IllegalArgumentException if a setting is invalid or unsupported in an embedded broker
      * @throws IllegalStateException if a port or a file can't be used
      */
     public static Carillon start(Map<String, String> settings) {
@@ -48,21 +47,22 @@ public final class Carillon implements AutoCloseable {
         return address("tcp").getPort();
     }
 
-    /** The listener {@code tcp} as clients name it, such as {@code tcp://127.0.0.1:40123}. */
+    /** The URI of the listener {@code tcp}, such as {@code tcp://127.0.0.1:40123}. */
     public String uri() {
         return "tcp://" + BoundListener.hostAndPort(address("tcp"));
     }
 
     /**
-     * Where a listener accepts: {@code tcp}, {@code websocket}, or one of the settings.
+     * The bound address of a listener: {@code tcp}, {@code websocket}, or one defined in the
+     * settings.
      *
-     * @throws IllegalArgumentException if there is none of that name
+     * @throws IllegalArgumentException if no listener has that name
      */
     public InetSocketAddress address(String listener) {
         return broker.address(listener);
     }
 
-    /** Disconnects the clients, frees the ports and forgets all state. May be called again. */
+    /** Disconnects all clients, releases the ports and discards all state. Idempotent. */
     @Override
     public void close() {
         broker.close();

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * A JUnit extension that gives a running broker to each parameter of the type {@link Carillon}.
+ * A JUnit extension that injects a running broker into parameters of type {@link Carillon}.
  *
- * <p>Each test has a new one, which its {@code @BeforeEach} and {@code @AfterEach} methods get,
- * too. If a {@code @BeforeAll} method or the constructor takes one, all tests of the class share
- * it.
+ * <p>Each test gets a new broker, shared with its {@code @BeforeEach} and {@code @AfterEach}
+ * methods. If a {@code @BeforeAll} method or the constructor declares the parameter, all tests of
+ * the class share one broker.
  */
 public final class CarillonExtension
         implements ParameterResolver, AfterEachCallback, AfterAllCallback {
@@ -27,7 +27,7 @@ public final class CarillonExtension
     /**
      * For {@code @RegisterExtension}.
      *
-     * @param settings those of {@link Carillon#start(Map)}
+     * @param settings as for {@link Carillon#start(Map)}
      */
     public CarillonExtension(Map<String, String> settings) {
         this.settings = Map.copyOf(settings);

@@ -1,4 +1,4 @@
-/** The broker inside an application's JVM, for its tests. */
+/** An embedded broker for application tests. */
 @NullMarked
 package io.carillon.embedded;
 

@@ -26,7 +26,7 @@ public final class ClusterKeys {
                     "cluster.enabled",
                     Types.BOOLEAN,
                     "false",
-                    "Be one broker with other nodes; needs node.name");
+                    "Run as a cluster node; requires node.name");
 
     public static final Key<String> NAME =
             KEYS.of(
@@ -36,36 +36,36 @@ public final class ClusterKeys {
                             "a cluster name: 1 to 63 letters, digits, '.', '_' or '-', the first a"
                                     + " letter or digit"),
                     "carillon",
-                    "Name of the cluster; nodes of another one are refused");
+                    "Cluster name; nodes with a different name are rejected");
 
     public static final Key<Integer> SIZE =
             KEYS.of(
                     "cluster.size",
                     Types.integer(1, 100),
                     "3",
-                    "Nodes that the cluster has; more than half of them have to be in reach");
+                    "Number of nodes in the cluster; a quorum (more than half) must be reachable");
 
     public static final Key<Integer> SHARDS =
             KEYS.of(
                     "cluster.shards",
                     Types.integer(1, 1024),
                     "16",
-                    "Parts of all durable state; fixed once the data folder is made");
+                    "Number of shards (partitions) of durable state; fixed when the data directory is created");
 
     public static final Key<Integer> REPLICAS =
             KEYS.clusterWide(
                     "cluster.replicas",
                     Types.oneOf(1, 2, 3, 5),
                     "3",
-                    "Copies of durable state: 3 survive the loss of one node, 5 of two, 1 and 2 of"
-                            + " none");
+                    "Replication factor: 3 tolerates one failed node, 5 tolerates two, 1 and 2 tolerate none");
 
     public static final Key<List<String>> FOUNDERS =
             KEYS.optional(
                     "cluster.founders",
                     Types.list(NodeKeys.NAME.type()),
                     "node-1, node-2, node-3",
-                    "Names of all nodes that found the cluster; without it whoever comes first");
+                    "Initial members: the names of all nodes that bootstrap the cluster; defaults to the first"
+                            + " nodes that join");
 
     public static final Key<String> ZONE =
             KEYS.optional(
@@ -75,29 +75,28 @@ public final class ClusterKeys {
                             "a zone: 1 to 63 letters, digits, '.', '_', '/' or '-', the first a"
                                     + " letter or digit"),
                     "eu-central-1a",
-                    "What fails together with this node; copies are kept in different zones");
+                    "This node's failure domain, such as an availability zone or rack; replicas are spread across zones");
 
     public static final Key<Long> FILL_BYTES_PER_SECOND =
             KEYS.of(
                     "cluster.fillBytesPerSecond",
                     Units.bytes("64KiB", "1TiB"),
                     "32MiB",
-                    "Most bytes a second that this node sends to fill new copies of shards");
+                    "Maximum bytes per second that this node sends in snapshot transfers to rebuild replicas");
 
     public static final Key<Long> COMPARE_EVERY =
             KEYS.of(
                     "cluster.compareEvery",
                     Units.millis("1s", "30d"),
                     "1h",
-                    "How often the copies of a shard are compared");
+                    "Interval between consistency checks of a shard's replicas");
 
     public static final Key<Long> DRAIN_TIMEOUT =
             KEYS.of(
                     "cluster.drainTimeout",
                     Units.millis("0", "1h"),
                     "20s",
-                    "Longest time that a stopping node hands its shards on; part of"
-                            + " node.shutdownTimeout");
+                    "Time limit for transferring shard leadership at shutdown; counts toward node.shutdownTimeout");
 
     public static final Key<Long> FAILURE_TIMEOUT =
             KEYS.clusterWide(
@@ -112,7 +111,7 @@ public final class ClusterKeys {
                     "cluster.minorityGrace",
                     Units.millis("0", "1h"),
                     "3s",
-                    "How long clients stay connected once less than the majority is in reach");
+                    "How long clients stay connected after quorum is lost");
 
     public static final Key<Long> REPLACE_AFTER =
             KEYS.clusterWide(
@@ -129,8 +128,8 @@ public final class ClusterKeys {
         }
         if (values.origin(NodeKeys.NAME.path()).equals(Origin.DEFAULT)) {
             problems.add(
-                    "a node of a cluster needs node.name: the name belongs to its data folder, and"
-                            + " the name of the host may change");
+                    "a cluster node needs node.name: the name is bound to the data directory, whereas the host"
+                            + " name may change");
         }
         int size = values.get(SIZE);
         int replicas = values.get(REPLICAS);
@@ -139,14 +138,16 @@ public final class ClusterKeys {
                     values.origin(REPLICAS.path()),
                     "cluster.replicas: "
                             + replicas
-                            + " copies need as many nodes, and cluster.size is "
+                            + " replicas need as many nodes, but cluster.size is "
                             + size);
         }
         List<String> founders = values.find(FOUNDERS).orElse(List.of());
         if (!founders.isEmpty() && new HashSet<>(founders).size() != size) {
             problems.add(
                     values.origin(FOUNDERS.path()),
-                    "cluster.founders: name all " + size + " (cluster.size) of them once, or none");
+                    "cluster.founders: list all "
+                            + size
+                            + " (cluster.size) initial members exactly once, or none");
         }
         long delayMillis = values.get(NodeKeys.SHUTDOWN_DELAY);
         if (delayMillis + values.get(DRAIN_TIMEOUT) >= values.get(NodeKeys.SHUTDOWN_TIMEOUT)) {
@@ -154,7 +155,7 @@ public final class ClusterKeys {
                     values.origin(DRAIN_TIMEOUT.path()),
                     "cluster.drainTimeout"
                             + (delayMillis > 0 ? " and node.shutdownDelay together have" : " has")
-                            + " to be shorter than node.shutdownTimeout, which ends the process");
+                            + " to be shorter than node.shutdownTimeout, after which the process exits");
         }
         AddressConfig.check(values, problems);
         DiscoveryKeys.check(values, problems);
@@ -167,8 +168,8 @@ public final class ClusterKeys {
         List<String> warnings = new ArrayList<>();
         if (size > 1 && discovery.equals(new DiscoveryConfig.Seeds(List.of()))) {
             warnings.add(
-                    "cluster.seeds is empty: this node looks for nobody and waits for nodes that"
-                            + " have its address among their seeds");
+                    "cluster.seeds is empty: this node contacts no other node and waits for nodes that list it"
+                            + " as a seed");
         }
         if (!discovery.isThisHost()) {
             unreachable("cluster.bind", addresses.member(), warnings);
@@ -176,10 +177,10 @@ public final class ClusterKeys {
         }
         if (!hasTls && !addresses.peerBind().isLoopback()) {
             warnings.add(
-                    "cluster.tls is not set: whoever reaches cluster.peerBind "
+                    "cluster.tls is not set: anyone who can reach cluster.peerBind "
                             + addresses.peerBind()
-                            + " can pass for a node, read all messages and call the admin API."
-                            + " Give the nodes certificates, or let nobody else reach that port");
+                            + " can impersonate a node, read all messages and call the admin API. Configure mutual TLS"
+                            + " (mTLS), or firewall that port");
         }
         return warnings;
     }
@@ -190,8 +191,7 @@ public final class ClusterKeys {
                     key
                             + " "
                             + address
-                            + " can be reached from this host only, and nodes are looked for on"
-                            + " others");
+                            + " can be reached from this host only, but discovery expects nodes on other hosts");
         }
     }
 }

@@ -111,7 +111,7 @@ final class OpenDb {
             handles.forEach(ColumnFamilyHandle::close);
             rocks.closeE();
         } catch (RocksDBException e) {
-            LOG.error("the store did not close well: {}", e.getMessage());
+            LOG.error("the store did not close cleanly: {}", e.getMessage());
             rocks.close();
         }
     }

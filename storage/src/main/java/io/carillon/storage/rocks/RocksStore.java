@@ -65,7 +65,9 @@ public final class RocksStore implements Store {
         NativeLibrary.load(directory.path());
         Diagnosis diagnosis = new Diagnosis(directory);
         if (settings.salvage()) {
-            LOG.warn("salvage: what follows a damage in the log of {} is dropped", directory.db());
+            LOG.warn(
+                    "salvage: discarding everything after any corruption in the write-ahead log of {}",
+                    directory.db());
         }
         try {
             return open(directory, spaces, new Tuning(settings), diagnosis);
@@ -255,7 +257,7 @@ public final class RocksStore implements Store {
                 db.rocks().flush(soon, db.handles());
             }
         } catch (RocksDBException e) {
-            LOG.warn("the store's write buffers stay in memory: {}", e.getMessage());
+            LOG.warn("cannot flush the store's write buffers: {}", e.getMessage());
         } finally {
             inUse.unlockRead(stamp);
         }
@@ -301,7 +303,9 @@ public final class RocksStore implements Store {
     private synchronized StorageException fail(StorageException cause) {
         if (failure == null) {
             failure = cause;
-            LOG.error("the store fails for good: {}", cause.getMessage());
+            LOG.error(
+                    "the store has failed and rejects writes until restart: {}",
+                    cause.getMessage());
         }
         return cause;
     }

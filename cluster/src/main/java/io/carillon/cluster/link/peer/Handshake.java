@@ -45,9 +45,8 @@ public final class Handshake {
         if (versions.highestCommon(hello.versions()).isEmpty()) {
             return new Refusal(
                     Reason.VERSION,
-                    ("node %s speaks version %s of the protocol between nodes, node %s version %s:"
-                                    + " upgrade the older one, by way of a release that speaks"
-                                    + " both if there is none in common")
+                    ("node %s supports peer protocol version %s, node %s version %s: upgrade the older one,"
+                                    + " through an intermediate release if they have no version in common")
                             .formatted(from.node(), hello.versions(), own.node(), versions));
         }
         Refusal refusal = judgeIdentity(from);
@@ -88,25 +87,23 @@ public final class Handshake {
         if (!from.cluster().equals(own.cluster())) {
             return new Refusal(
                     Reason.CLUSTER,
-                    ("node %s belongs to the cluster '%s', node %s to '%s': give both the same"
-                                    + " cluster.name, or take the address of one out of the"
-                                    + " cluster.seeds of the other")
+                    ("node %s belongs to the cluster '%s', node %s to '%s': give both the same cluster.name, or"
+                                    + " remove them from each other's cluster.seeds")
                             .formatted(from.node(), from.cluster(), own.node(), own.cluster()));
         }
         if (from.shards() != own.shards()) {
             return new Refusal(
                     Reason.SHARDS,
-                    ("node %s has %d shards, node %s has %d: the number is fixed when a cluster is"
-                                    + " made; set cluster.shards to that of the cluster and begin"
-                                    + " with an empty data directory on the node that joins")
+                    ("node %s has %d shards, node %s has %d: the number is fixed at bootstrap; on the joining"
+                                    + " node, set cluster.shards to the cluster's value and start with an empty data directory")
                             .formatted(from.node(), from.shards(), own.node(), own.shards()));
         }
         if (from.node().equals(own.node())) {
             return from.disk().equals(own.disk())
                     ? new Refusal(
                             Reason.ADDRESS,
-                            ("node %s dials its own address, or a copy of its data directory is in"
-                                            + " use: correct the addresses, or empty the copy")
+                            ("node %s is connecting to its own address, or a copy of its data directory is in use:"
+                                            + " correct the addresses, or empty the copy")
                                     .formatted(own.node()))
                     : sameName(from);
         }
@@ -123,17 +120,16 @@ public final class Handshake {
         if (now.boot() < last.boot() || (now.boot() == last.boot() && !now.equals(last))) {
             return new Refusal(
                     Reason.START,
-                    ("node %s comes as %s, and node %s has seen it as %s: its data directory is a"
-                                    + " copy, or older than it was. Use each directory once; one"
-                                    + " that was restored has to be emptied, and the node joins"
-                                    + " as new")
+                    ("node %s identifies as %s, but node %s has seen it as %s: its data directory is a copy or"
+                                    + " was rolled back. Never share a data directory; empty a restored one so that the node joins"
+                                    + " as a new member")
                             .formatted(from.node(), now, own.node(), last));
         }
         if (now.equals(last)
                 && (hello.series() < known.series() || hello.attempt() <= known.attempt())) {
             return new Refusal(
                     Reason.STALE,
-                    "node %s has a later connection to node %s".formatted(from.node(), own.node()));
+                    "node %s has a newer connection to node %s".formatted(from.node(), own.node()));
         }
         return null;
     }
@@ -141,17 +137,16 @@ public final class Handshake {
     private Refusal sameName(LinkIdentity from) {
         return new Refusal(
                 Reason.NAME,
-                ("there are two nodes with the name %s, on different data directories (one is %s;"
-                                + " says node %s): give each its own node.name; if one replaces"
-                                + " the other, stop the old one first")
+                ("there are two nodes with the name %s, on different data directories (one is %s, reported by"
+                                + " node %s): give each its own node.name; if one replaces the other, stop the old one first")
                         .formatted(from.node(), from.disk(), own.node()));
     }
 
     private static Refusal wrongAddress(NodeId expected, NodeId found, NodeId dialler) {
         return new Refusal(
                 Reason.ADDRESS,
-                ("node %s looked for node %s and found node %s: the address is an old one, or"
-                                + " cluster.peerBind of the two is confused")
+                ("node %s expected node %s but reached node %s: the address is stale, or their"
+                                + " cluster.peerBind settings are swapped")
                         .formatted(dialler, expected, found));
     }
 }
