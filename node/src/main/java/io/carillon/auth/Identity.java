@@ -3,16 +3,17 @@ package io.carillon.auth;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that was let in.
+ * An authenticated client.
  *
- * @param userName who it proved to be, or null for an anonymous one, whatever name it gave
- * @param certificate by which it proved that, or null
- * @param grant what its proof says beyond that
- * @param proof by what it proved that
+ * @param userName null for an anonymous client, whatever name it sent
+ * @param certificate its client certificate, or null
+ * @param grant the claims of its credentials
+ * @param proof reports whether its credentials were revoked
  */
 public record Identity(
         String clientId,
@@ -21,8 +22,31 @@ public record Identity(
         SocketAddress address,
         String listener,
         Grant grant,
-        Proof proof) {
+        Proof proof,
+        Account account) {
     private static final SocketAddress NOWHERE = new InetSocketAddress(0);
+
+    public Identity(
+            String clientId,
+            @Nullable String userName,
+            @Nullable X509Certificate certificate,
+            SocketAddress address,
+            String listener,
+            Grant grant,
+            Proof proof) {
+        this(clientId, userName, certificate, address, listener, grant, proof, Account.NONE);
+    }
+
+    /** The groups from its credentials and the current groups of its stored user. */
+    public Set<String> groups() {
+        Set<String> stored = account.groups();
+        if (stored.isEmpty() || grant.groups().isEmpty()) {
+            return stored.isEmpty() ? grant.groups() : stored;
+        }
+        Set<String> all = new HashSet<>(stored);
+        all.addAll(grant.groups());
+        return all;
+    }
 
     public static Identity anonymous(Login login) {
         return new Identity(
@@ -77,7 +101,12 @@ public record Identity(
     }
 
     public Identity withClientId(String id) {
-        return new Identity(id, userName, certificate, address, listener, grant, proof);
+        return new Identity(id, userName, certificate, address, listener, grant, proof, account);
+    }
+
+    public Identity withAccount(Account stored) {
+        return new Identity(
+                clientId, userName, certificate, address, listener, grant, proof, stored);
     }
 
     @Override

@@ -12,10 +12,12 @@ import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.ConnectorServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
+import io.carillon.api.v1.GroupServiceGrpc;
 import io.carillon.api.v1.ImportServiceGrpc;
 import io.carillon.api.v1.ListDeadLettersRequest;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListRetainedRequest;
+import io.carillon.api.v1.ListUsersRequest;
 import io.carillon.api.v1.LoginServiceGrpc;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc;
@@ -65,6 +67,11 @@ public final class Permissions {
                 ClientServiceGrpc.getGetClientLimitsMethod(),
                 UserServiceGrpc.getGetCallerMethod(),
                 AclServiceGrpc.getCheckAclMethod(),
+                AclServiceGrpc.getGetAclMethod(),
+                AclServiceGrpc.getGetAccessSettingsMethod(),
+                GroupServiceGrpc.getListGroupsMethod(),
+                GroupServiceGrpc.getGetGroupMethod(),
+                UserServiceGrpc.getGetUserMethod(),
                 BanServiceGrpc.getListBansMethod(),
                 BridgeServiceGrpc.getListBridgesMethod(),
                 SinkServiceGrpc.getListSinksMethod(),
@@ -126,6 +133,15 @@ public final class Permissions {
                 MessageServiceGrpc.getSubscribeMethod(),
                 MaintenanceServiceGrpc.getBackupMethod(),
                 ImportServiceGrpc.getImportStateMethod(),
+                AclServiceGrpc.getPutAclMethod(),
+                AclServiceGrpc.getUpdateAccessSettingsMethod(),
+                GroupServiceGrpc.getPutGroupMethod(),
+                GroupServiceGrpc.getDeleteGroupMethod(),
+                UserServiceGrpc.getCreateUserMethod(),
+                UserServiceGrpc.getPutUserMethod(),
+                UserServiceGrpc.getUpdateUserMethod(),
+                UserServiceGrpc.getRotatePasswordMethod(),
+                UserServiceGrpc.getImportUsersMethod(),
                 UserServiceGrpc.getAddUserMethod(),
                 UserServiceGrpc.getSetPasswordMethod(),
                 UserServiceGrpc.getRemoveUserMethod());
@@ -147,6 +163,7 @@ public final class Permissions {
                     case ListRetainedRequest retained -> retained.getPayloads();
                     case BrowseTopicsRequest topics -> topics.getPayloads();
                     case WatchTopicsRequest topics -> topics.getPayloads();
+                    case ListUsersRequest users -> users.getWithHashes();
                     case TraceRequest trace -> trace.getPayloadBytes() > 0;
                     default -> false;
                 };

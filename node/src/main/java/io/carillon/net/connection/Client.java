@@ -26,7 +26,7 @@ public record Client(
     }
 
     public static Principal principal(Identity identity) {
-        Set<String> groups = identity.grant().groups();
+        Set<String> groups = identity.groups();
         String userName = identity.userName();
         return userName == null && groups.isEmpty()
                 ? Principal.ANONYMOUS
