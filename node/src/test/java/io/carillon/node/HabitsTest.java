@@ -22,7 +22,7 @@ final class HabitsTest {
     private static final JavaClasses CODE_AND_TESTS =
             new ClassFileImporter()
                     .importPaths(
-                            Stream.of(".", "../cluster", "../storage")
+                            Stream.of(".", "../cluster", "../storage", "../storage/base")
                                     .flatMap(
                                             module ->
                                                     Stream.of(

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys for tokens as others publish and save them. */
 final class KeyReaderTest {
-    private static final Path KEYS = Path.of("src/test/resources/io/carillon/pem/keys");
+    private static final Path KEYS =
+            Path.of("../storage/base/src/test/resources/io/carillon/pem/keys");
     private static final TokenIssuer GOOD = TokenIssuer.es256("good");
     private static final JWSHeader HEADER =
             new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("good").build();
