@@ -14,6 +14,7 @@ import io.carillon.api.v1.Node;
 import io.carillon.api.v1.RemoveNodeRequest;
 import io.carillon.api.v1.ResumeNodeRequest;
 import io.carillon.api.v1.RetireNodeRequest;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.metrics.Readiness;
@@ -55,6 +56,8 @@ public record NodeFacts(
                 .getNodeBuilder()
                 .setName(name)
                 .setVersion(version)
+                .setFeatureLevel((int) metrics.value(Metric.FEATURE_LEVEL))
+                .setMaxFeatureLevel(FeatureLevel.LATEST)
                 .setState(reasons.isEmpty() ? Node.State.READY : Node.State.NOT_READY)
                 .addAllNotReady(reasons)
                 .addAllWarnings(readiness.warnings())

@@ -6,6 +6,7 @@ import io.carillon.bytes.FieldWriter;
 import java.net.InetAddress;
 import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Somebody who may not connect, for some time or for good. One that was lifted is kept until it
@@ -68,7 +69,7 @@ public record Ban(
     public static Ban of(
             Kind kind, String value, String reason, long sinceMillis, long untilMillis) {
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("whom to ban? The value is empty");
+            throw new IllegalArgumentException("the value of a ban must not be empty");
         }
         String canonical = kind == Kind.NETWORK ? Network.parse(value).toString() : value;
         return new Ban(kind, canonical, reason, sinceMillis, untilMillis, 0);
@@ -139,7 +140,7 @@ public record Ban(
      */
     public static Ban parse(byte[] bytes) {
         FieldReader fields =
-                new FieldReader(bytes, () -> new IllegalArgumentException("a damaged ban"));
+                new FieldReader(bytes, () -> new IllegalArgumentException("a corrupt ban"));
         if (fields.getByte() != FORMAT) {
             throw new IllegalArgumentException("a ban of a newer release");
         }
@@ -148,21 +149,27 @@ public record Ban(
                         Kind.of(fields.getText()),
                         fields.getText(),
                         fields.getText(),
-                        getLong(fields),
-                        getLong(fields),
-                        getLong(fields));
+                        fields.getLong(),
+                        fields.getLong(),
+                        fields.getLong());
         if (ban.kind == Kind.NETWORK) {
             var _ = Network.parse(ban.value); // else no client could be compared with it
         }
         return ban;
     }
 
-    private static long getLong(FieldReader fields) {
-        long value = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            value = value << Byte.SIZE | fields.getByte();
+    /** Null for an unreadable ban, which must not keep the node from starting. */
+    static @Nullable Ban parseOrLog(String key, byte[] bytes) {
+        try {
+            return parse(bytes);
+        } catch (IllegalArgumentException e) {
+            LoggerFactory.getLogger("io.carillon.ban")
+                    .error(
+                            "ignoring the unreadable ban {} ({}); add it again",
+                            key,
+                            e.getMessage());
+            return null;
         }
-        return value;
     }
 
     /** For quick look-ups: null unless it is for a single address. */

@@ -1,222 +1,282 @@
 package io.carillon.ban;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.carillon.auth.BanCheck;
-import io.carillon.ban.Ban.Kind;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.TimeOfDay;
-import io.carillon.storage.Batch;
-import io.carillon.storage.Cursor;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataException;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+import io.carillon.metadata.MetadataWrite;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All bans that this node knows, kept in its store. */
+/**
+ * The cluster's bans. They are in the metadata store from feature level 2 on, and in {@link
+ * LegacyBans} before. Where both have a key, the newer ban applies.
+ */
 @AnyThread
-public final class Bans implements BanCheck {
+public final class Bans implements BanCheck, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.ban");
-    private static final String PREFIX = "ban/";
 
-    /** The first key after all with the prefix. */
-    private static final String PREFIX_END = "ban0";
+    static final MetadataTable TABLE = MetadataTable.global("bans");
 
-    private static final int BANS_MAX = 100_000;
+    /** A lifted ban is kept so that a node which migrates late does not restore it. */
+    private static final long LIFTED_MILLIS = 7L * 24 * 3_600_000;
 
-    private final Store store;
-    private final Space space;
+    private static final long CLEANUP_MILLIS = 60_000;
+
+    private final MetadataStore metadata;
+    private final LegacyBans legacy;
+    private final BanIndex index;
     private final TimeOfDay clock;
+    private final Executor background;
     private final List<Consumer<Ban>> listeners = new CopyOnWriteArrayList<>();
+    private volatile long cleanedMillis;
+    private volatile boolean loaded;
+    private volatile boolean closed;
 
-    /** By key. Never changed but replaced: loops read it while the disk is waited for. */
-    private volatile SortedMap<String, Ban> all = new TreeMap<>();
-
-    private volatile Index index = Index.of(List.of());
-
-    /** The index in which a log-in is looked up. Immutable. */
-    private record Index(
-            Map<String, Ban> clients,
-            Map<String, Ban> users,
-            Map<InetAddress, Ban> hosts,
-            List<Ban> networks) {
-        static Index of(Collection<Ban> bans) {
-            Index index =
-                    new Index(new HashMap<>(), new HashMap<>(), new HashMap<>(), new ArrayList<>());
-            for (Ban ban : bans) {
-                InetAddress host = ban.host();
-                if (ban.kind() == Kind.CLIENT) {
-                    index.clients.put(ban.value(), ban);
-                } else if (ban.kind() == Kind.USER) {
-                    index.users.put(ban.value(), ban);
-                } else if (host != null) {
-                    index.hosts.put(host, ban);
-                } else {
-                    index.networks.add(ban);
-                }
-            }
-            return index;
-        }
-    }
-
-    private Bans(Store store, Space space, TimeOfDay clock) {
-        this.store = store;
-        this.space = space;
+    private Bans(MetadataStore metadata, LegacyBans legacy, TimeOfDay clock, Executor background) {
+        this.metadata = metadata;
+        this.legacy = legacy;
+        this.index = new BanIndex(clock);
         this.clock = clock;
+        this.background = background;
     }
 
-    /** Those of an earlier start. Blocks on the store. */
-    public static Bans open(Store store, Space space, TimeOfDay clock) {
-        SortedMap<String, Ban> stored = new TreeMap<>();
-        try (Cursor cursor =
-                store.cursor(space, PREFIX.getBytes(UTF_8), PREFIX_END.getBytes(UTF_8))) {
-            boolean more = cursor.seek(PREFIX.getBytes(UTF_8));
-            while (more) {
-                try {
-                    Ban ban = Ban.parse(cursor.value());
-                    stored.put(ban.key(), ban);
-                } catch (IllegalArgumentException e) {
-                    LOG.error(
-                            "{} is not in force, as it can't be read ({}): add it again",
-                            new String(cursor.key(), UTF_8),
-                            e.getMessage());
-                }
-                more = cursor.next();
-            }
-        }
-        Bans bans = new Bans(store, space, clock);
-        bans.all = stored;
-        bans.index = Index.of(stored.values());
+    /**
+     * Loads the bans. Blocks on the disk.
+     *
+     * @param space holds the bans of feature level 1
+     * @param background runs listeners and the migration, which may block
+     */
+    public static Bans open(
+            MetadataStore metadata,
+            Store store,
+            Space space,
+            TimeOfDay clock,
+            Executor background) {
+        Bans bans = new Bans(metadata, new LegacyBans(store, space), clock, background);
+        bans.refresh(bans.legacy.byKey().keySet(), background);
+        metadata.watch(TABLE, keys -> bans.refresh(keys, background));
+        bans.loaded = true;
+        var _ =
+                metadata.caughtUp()
+                        .runAfterBothAsync(
+                                metadata.features().reached(FeatureLevel.V2),
+                                bans::migrate,
+                                background);
         return bans;
     }
 
-    /** Has somebody told of each change, on the thread that makes it. */
+    /** Adds a listener for added and lifted bans. */
     public void listen(Consumer<Ban> listener) {
         listeners.add(listener);
     }
 
-    /**
-     * Bans from now on, whatever is known of the same: the clock by which it was lifted may have
-     * been ahead. Blocks on the disk.
-     *
-     * @throws IllegalStateException if there are too many
-     */
-    public void add(Ban ban) {
-        take(List.of(ban.supersede(all.get(ban.key()))));
+    /** Whether a change reaches all nodes through the metadata store. */
+    public boolean isReplicated() {
+        return metadata.features().isAtLeast(FeatureLevel.V2);
     }
 
     /**
-     * Takes up bans that are newer than what is known of the same. Blocks on the disk.
+     * Adds or replaces a ban, even if a node whose clock is ahead lifted it. May block on the disk.
      *
-     * @throws IllegalStateException if there are too many
+     * @return the nodes that have not confirmed it, if bans are replicated
      */
-    public void take(Collection<Ban> heard) {
-        List<Ban> news = new ArrayList<>();
-        synchronized (this) {
-            long now = clock.earliestMillis();
-            SortedMap<String, Ban> next = new TreeMap<>(all);
-            try (Batch batch = store.newBatch()) {
-                // First: one that has ended may be followed by another of its key.
-                forgetEnded(next, batch);
-                for (Ban ban : heard) {
-                    if (now < ban.untilMillis() && ban.isNewerThan(next.get(ban.key()))) {
-                        news.add(ban);
-                        next.put(ban.key(), ban);
-                        batch.put(space, row(ban), ban.toBytes());
-                    }
-                }
-                if (news.isEmpty()) {
-                    return;
-                }
-                if (next.size() > BANS_MAX) {
-                    throw new IllegalStateException(
-                            "there are " + all.size() + " bans; ban networks instead of addresses");
-                }
-                store.write(batch);
-                store.sync();
+    public CompletableFuture<List<String>> add(Ban ban) {
+        return write(ban.supersede(index.byKey().get(ban.key())));
+    }
+
+    /** As {@link #add}, for a ban that {@link #find} returned. */
+    public CompletableFuture<List<String>> lift(Ban ban, long nowMillis) {
+        return write(ban.lifted(nowMillis));
+    }
+
+    private CompletableFuture<List<String>> write(Ban ban) {
+        try {
+            if (mergeLegacy(List.of(ban))) {
+                return CompletableFuture.completedFuture(List.of());
             }
-            all = next;
-            index = Index.of(next.values());
-        }
-        for (Ban ban : news) {
-            LOG.info(
-                    "{} {} is {}",
-                    ban.kind().toString().toLowerCase(Locale.ROOT),
-                    ban.value(),
-                    ban.liftedMillis() == 0 ? "banned: " + ban.reason() : "banned no longer");
-            listeners.forEach(listener -> listener.accept(ban));
+            MetadataWrite put = MetadataWrite.put(TABLE, ban.key(), ban.toBytes());
+            return deleteObsolete()
+                    .thenCompose(_ -> metadata.commit(put))
+                    .thenApply(MetadataStore.Commit::laggingNodes);
+        } catch (MetadataException e) {
+            return CompletableFuture.failedFuture(e);
         }
     }
 
-    private void forgetEnded(SortedMap<String, Ban> bans, Batch batch) {
-        bans.values()
-                .removeIf(
-                        ban -> {
-                            boolean ended = clock.hasPassed(ban.untilMillis());
-                            if (ended) {
-                                batch.delete(space, row(ban));
-                            }
-                            return ended;
-                        });
+    /**
+     * Merges bans at feature level 1. Blocks on the disk.
+     *
+     * @return false if they were ignored because bans are replicated
+     */
+    public boolean mergeLegacy(Collection<Ban> received) {
+        synchronized (legacy) {
+            if (isReplicated()) {
+                return false;
+            }
+            refresh(legacy.merge(received, clock), Runnable::run);
+            return true;
+        }
     }
 
-    private static byte[] row(Ban ban) {
-        return (PREFIX + ban.key()).getBytes(UTF_8);
+    /** This node's bans of feature level 1 by key, including lifted ones. */
+    public Map<String, Ban> legacy() {
+        return legacy.byKey();
     }
 
-    /** All that are kept, lifted ones too, by key. */
-    public List<Ban> all() {
-        return List.copyOf(all.values());
+    /** Every node migrates its own list, since any of them may have missed a change. */
+    private void migrate() {
+        List<Ban> own;
+        synchronized (legacy) { // waits for the last merge
+            own = List.copyOf(legacy.byKey().values());
+        }
+        if (closed || own.isEmpty()) {
+            return;
+        }
+        List<MetadataWrite> writes = new ArrayList<>();
+        for (Ban ban : own) {
+            MetadataRow row = metadata.local(TABLE).get(ban.key());
+            try {
+                if (ban.isNewerThan(parse(row))) {
+                    writes.add(
+                            MetadataWrite.put(TABLE, ban.key(), ban.toBytes())
+                                    .ifRevision(
+                                            row == null ? MetadataWrite.ABSENT : row.revision()));
+                }
+            } catch (MetadataException e) {
+                LOG.warn("an oversized ban stays local to this node: {}", e.getMessage());
+            }
+        }
+        var _ =
+                metadata.commitEach(writes)
+                        .whenCompleteAsync(
+                                (accepted, failure) -> {
+                                    if (failure != null) {
+                                        LOG.warn(
+                                                "can't move this node's bans to the metadata store yet; they stay in effect: {}",
+                                                failure.getMessage());
+                                        CompletableFuture.delayedExecutor(
+                                                        10, TimeUnit.SECONDS, background)
+                                                .execute(this::migrate);
+                                    } else if (accepted.contains(false)) {
+                                        migrate();
+                                    } else {
+                                        legacy.remove(
+                                                own.stream()
+                                                        .filter(
+                                                                ban ->
+                                                                        metadata.local(TABLE)
+                                                                                .containsKey(
+                                                                                        ban.key()))
+                                                        .toList());
+                                        LOG.info("moved {} bans to the metadata store", own.size());
+                                    }
+                                },
+                                background);
     }
 
-    /** The ban of that key, if it is in force. */
+    private CompletableFuture<?> deleteObsolete() {
+        long now = clock.millis();
+        if (Math.abs(now - cleanedMillis) < CLEANUP_MILLIS) {
+            return CompletableFuture.completedFuture(null);
+        }
+        cleanedMillis = now;
+        return metadata.commitEach(
+                metadata.local(TABLE).values().stream()
+                        .filter(row -> isObsolete(parse(row)))
+                        .map(
+                                row ->
+                                        MetadataWrite.delete(TABLE, row.key())
+                                                .ifRevision(row.revision()))
+                        .toList());
+    }
+
+    private boolean isObsolete(@Nullable Ban ban) {
+        return ban != null
+                && (clock.hasPassed(ban.untilMillis())
+                        || ban.liftedMillis() != 0
+                                && clock.hasPassed(ban.liftedMillis() + LIFTED_MILLIS));
+    }
+
+    private void refresh(Set<String> keys, Executor notifier) {
+        List<Ban> changed = new ArrayList<>();
+        synchronized (index) {
+            for (String key : keys) {
+                Ban own = legacy.byKey().get(key);
+                Ban replicated = parse(metadata.local(TABLE).get(key));
+                Ban ban = own != null && own.isNewerThan(replicated) ? own : replicated;
+                if (index.set(key, ban) && ban != null && !clock.hasPassed(ban.untilMillis())) {
+                    changed.add(ban);
+                }
+            }
+        }
+        if (loaded && !changed.isEmpty()) {
+            notifier.execute(() -> changed.forEach(this::announce));
+        }
+    }
+
+    private void announce(Ban ban) {
+        LOG.info(
+                "{} {} is {}",
+                ban.kind().toString().toLowerCase(Locale.ROOT),
+                ban.value(),
+                ban.liftedMillis() == 0 ? "banned: " + ban.reason() : "no longer banned");
+        listeners.forEach(listener -> listener.accept(ban));
+    }
+
+    private static @Nullable Ban parse(@Nullable MetadataRow row) {
+        return row == null ? null : Ban.parseOrLog(row.key(), row.value());
+    }
+
+    /** The active bans after a key, in key order. */
+    public Stream<Ban> activeAfter(String key) {
+        return index.byKey().tailMap(key, false).values().stream()
+                .filter(ban -> index.ifActive(ban) != null);
+    }
+
+    /** The ban of that key, if it is active. */
     public @Nullable Ban find(String key) {
-        return inForce(all.get(key));
-    }
-
-    /** True if something is kept of that key. */
-    public boolean has(String key) {
-        return all.containsKey(key);
+        return index.ifActive(index.byKey().get(key));
     }
 
     @Override
     public @Nullable String ofClient(String clientId, SocketAddress address) {
-        Index known = index;
-        Ban ban = inForce(known.clients.get(clientId));
-        if (ban == null && address instanceof InetSocketAddress inet && inet.getAddress() != null) {
-            ban = inForce(known.hosts.get(inet.getAddress()));
-            for (int i = 0; ban == null && i < known.networks.size(); i++) {
-                Ban each = known.networks.get(i);
-                ban = each.isFor(clientId, null, address) ? inForce(each) : null;
-            }
-        }
-        return describe(ban);
+        Ban ban = index.find(Ban.Kind.CLIENT, clientId);
+        return describe(ban == null ? index.find(address) : ban);
     }
 
     @Override
     public @Nullable String ofUser(String userName) {
-        return describe(inForce(index.users.get(userName)));
-    }
-
-    private @Nullable Ban inForce(@Nullable Ban ban) {
-        return ban != null && ban.isInForce(clock.earliestMillis()) ? ban : null;
+        return describe(index.find(Ban.Kind.USER, userName));
     }
 
     private static @Nullable String describe(@Nullable Ban ban) {
         return ban == null ? null : ban.value() + " is banned: " + ban.reason();
+    }
+
+    /** Stops retrying the migration; the next start resumes it. */
+    @Override
+    public void close() {
+        closed = true;
     }
 }

@@ -4,6 +4,7 @@ import io.carillon.loop.AnyThread;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -102,10 +103,15 @@ public final class Flapping implements Consumer<String> {
                         + " times within "
                         + Duration.ofMillis(withinMillis).toSeconds()
                         + " s (mqtt.flapping); do two devices have this client id?";
-        try {
-            bans.add(Ban.of(Ban.Kind.CLIENT, clientId, reason, now, now + banMillis));
-        } catch (IllegalStateException e) {
-            LOG.warn("client {} connects again and again: {}", clientId, e.getMessage());
-        }
+        var _ =
+                bans.add(Ban.of(Ban.Kind.CLIENT, clientId, reason, now, now + banMillis))
+                        .exceptionally(
+                                failure -> {
+                                    LOG.warn(
+                                            "can't ban the flapping client {}: {}",
+                                            clientId,
+                                            failure.getMessage());
+                                    return List.of();
+                                });
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Who may not connect, whatever it proves: client ids, users and networks that an operator has
- * banned. Each node has all bans, and of two that differ the newer one counts.
- */
+/** Client IDs, users and networks that may not connect, whatever their credentials. */
 @NullMarked
 package io.carillon.ban;
 

@@ -41,6 +41,16 @@ public enum Metric {
             "clock.ahead.seconds",
             "Clock skew: the system clock minus the cluster time used for deadlines"),
 
+    FEATURE_LEVEL(GAUGE, "feature.level", "The cluster's feature level as this node knows it"),
+    FEATURE_LEVEL_SUPPORTED(
+            GAUGE,
+            "feature.level.supported",
+            "The highest feature level that this release supports"),
+    METADATA_STALE_SHARDS(
+            GAUGE,
+            "metadata.stale.shards",
+            "Shards whose metadata this node can't confirm as current; it rejects the credentials stored there"),
+
     OVERLOAD(
             GAUGE,
             "overload",

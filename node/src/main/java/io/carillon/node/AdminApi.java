@@ -3,12 +3,13 @@ package io.carillon.node;
 import com.google.protobuf.Timestamp;
 import io.carillon.admin.AccessRules;
 import io.carillon.admin.Backups;
-import io.carillon.admin.BanAnswers;
+import io.carillon.admin.BanService;
 import io.carillon.admin.BridgeAnswers;
 import io.carillon.admin.Maintenance;
 import io.carillon.admin.NodeControl;
 import io.carillon.admin.NodeFacts;
 import io.carillon.admin.SinkAnswers;
+import io.carillon.admin.UpgradeFinalizer;
 import io.carillon.admin.client.ClientHandlers;
 import io.carillon.admin.connector.ConnectorService;
 import io.carillon.admin.connector.ConnectorSteps;
@@ -16,6 +17,7 @@ import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
 import io.carillon.admin.importer.ImportAnswers;
 import io.carillon.admin.message.Feeds;
+import io.carillon.admin.message.ImportReceipts;
 import io.carillon.admin.message.MessageHandlers;
 import io.carillon.admin.message.Publishing;
 import io.carillon.admin.reply.Handlers;
@@ -33,6 +35,7 @@ import io.carillon.api.http.HttpListener;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.api.server.AdminServer;
 import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.v1.FinalizeUpgradeRequest;
 import io.carillon.api.v1.GetClientLimitsRequest;
 import io.carillon.api.v1.GetHistoryRequest;
 import io.carillon.api.v1.Listener;
@@ -200,6 +203,7 @@ record AdminApi(
         List<BindableService> services = new ArrayList<>();
         services.add(new ConnectorService(core.connectors(), bridges, nodes, core.time()));
         services.add(new TokenService(core.metadata(), core.time()));
+        services.add(new BanService(core.bans(), nodes));
         return services;
     }
 
@@ -236,7 +240,9 @@ record AdminApi(
                         shards,
                         packetBytesMax,
                         core.time());
-        new MessageHandlers(name(), core.trie(), shards, publishing).register(handlers);
+        ImportReceipts receipts = new ImportReceipts(core.metadata(), shards);
+        receipts.migrateWhenFinalized();
+        new MessageHandlers(name(), core.trie(), shards, publishing, receipts).register(handlers);
 
         new UserAnswers(core.access().passwords().map(PasswordLogins::file)).register(handlers);
         new AccessRules(
@@ -257,9 +263,10 @@ record AdminApi(
                         core.time())
                 .register(handlers);
 
-        new BanAnswers(core.bans(), core.time()).register(handlers);
+        BanService.register(handlers, core.bans());
+        handlers.on(FinalizeUpgradeRequest.class, new UpgradeFinalizer(core.metadata())::run);
         var expiryMax = config.get(MqttKeys.SESSION_EXPIRY_MAX);
-        new ImportAnswers(shards.imports(), packetBytesMax, expiryMax, core.time())
+        new ImportAnswers(shards.imports(), receipts, packetBytesMax, expiryMax, core.time())
                 .register(handlers);
 
         registerDiagnosis(handlers, history);

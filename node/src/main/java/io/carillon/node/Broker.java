@@ -16,6 +16,7 @@ import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.SysKeys;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.GuardedClock;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.metrics.BrokerMetrics;
 import io.carillon.metrics.Metric;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -178,6 +179,9 @@ public final class Broker implements AutoCloseable {
         BrokerMetrics.Builder counted =
                 Counters.of(core, connections, listenCounts)
                         .read(Metric.LOG_LINES_LOST, logLinesLost)
+                        .read(Metric.FEATURE_LEVEL, core.metadata().features()::current)
+                        .read(Metric.FEATURE_LEVEL_SUPPORTED, () -> FeatureLevel.LATEST)
+                        .read(Metric.METADATA_STALE_SHARDS, core.metadata()::staleShards)
                         .read(Metric.OVERLOAD, () -> overload.relief().value)
                         .read(Metric.FLAPPING_BANS, flapping::banned)
                         .read(Metric.ADMIN_UNKNOWN, adminCounts.unknown()::sum)

@@ -109,7 +109,15 @@ record Core(
         ReplicatedMetadata metadata = MetadataSetup.open(config, store, parts);
         Connectors connectors = Connectors.open(effective, metadata);
         ConnectorLimits connectorLimits = new ConnectorLimits(config, connectors);
-        Bans bans = Bans.open(store, NodeRecord.SPACE, time);
+        Bans bans =
+                parts.add(
+                        "bans",
+                        Bans.open(
+                                metadata,
+                                store,
+                                NodeRecord.SPACE,
+                                time,
+                                Thread::startVirtualThread));
         int cores = Runtime.getRuntime().availableProcessors();
         ShardLoops shardLoops =
                 parts.add("shard loops", new ShardLoops(Math.min(cores, shardCount)));

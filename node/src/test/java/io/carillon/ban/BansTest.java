@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.ban.Ban.Kind;
 import io.carillon.bytes.FieldWriter;
 import io.carillon.loop.TimeOfDay;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.InMemoryMetadataStore;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +37,21 @@ final class BansTest {
     private final Store store = new MemoryStore(List.of(SPACE));
     private long now = 1_000;
     private final TimeOfDay clock = () -> Instant.ofEpochMilli(now);
-    private final Bans bans = Bans.open(store, SPACE, clock);
+    private final InMemoryMetadataStore metadata =
+            new InMemoryMetadataStore(new FeatureLevel(FeatureLevel.INITIAL));
+    private final Bans bans = open(store);
+
+    private Bans open(Store disk) {
+        return Bans.open(metadata, disk, SPACE, clock, Runnable::run);
+    }
+
+    private static List<Ban> legacy(Bans node) {
+        return List.copyOf(node.legacy().values());
+    }
+
+    private static List<String> active(Bans node) {
+        return node.activeAfter("").map(Ban::value).toList();
+    }
 
     private Ban ban(Kind kind, String value, long untilMillis) {
         return Ban.of(kind, value, "test", now, untilMillis);
@@ -42,7 +59,8 @@ final class BansTest {
 
     @Test
     void keepOutByClientIdAndByUser() {
-        bans.take(List.of(ban(Kind.CLIENT, "c", Ban.FOREVER), ban(Kind.USER, "ann", Ban.FOREVER)));
+        bans.mergeLegacy(
+                List.of(ban(Kind.CLIENT, "c", Ban.FOREVER), ban(Kind.USER, "ann", Ban.FOREVER)));
         assertEquals("c is banned: test", bans.ofClient("c", HERE));
         assertNull(bans.ofClient("ann", HERE));
         assertEquals("ann is banned: test", bans.ofUser("ann"));
@@ -63,7 +81,7 @@ final class BansTest {
     void keepOutByNetwork(String network, String canonical, boolean isIn) {
         Ban ban = ban(Kind.NETWORK, network, Ban.FOREVER);
         assertEquals(canonical, ban.value());
-        bans.take(List.of(ban));
+        bans.mergeLegacy(List.of(ban));
         assertEquals(isIn, bans.ofClient("any", HERE) != null);
         assertEquals(isIn, ban.isFor("any", null, HERE));
     }
@@ -76,77 +94,130 @@ final class BansTest {
 
     @Test
     void endByThemselvesAndWhenLifted() {
-        bans.take(List.of(ban(Kind.CLIENT, "c", 2_000), ban(Kind.CLIENT, "d", Ban.FOREVER)));
+        bans.mergeLegacy(List.of(ban(Kind.CLIENT, "c", 2_000), ban(Kind.CLIENT, "d", Ban.FOREVER)));
         now = 1_999;
         assertNotNull(bans.ofClient("c", HERE));
         now = 2_000;
         assertNull(bans.ofClient("c", HERE));
-        bans.take(List.of(bans.find("CLIENT:d").lifted(now)));
+        bans.mergeLegacy(List.of(bans.find("CLIENT:d").lifted(now)));
         assertNull(bans.ofClient("d", HERE));
         assertNull(bans.find("CLIENT:d"));
-        assertEquals(List.of("CLIENT:d"), bans.all().stream().map(Ban::key).toList());
+        assertEquals(List.of("CLIENT:d"), bans.legacy().values().stream().map(Ban::key).toList());
     }
 
     @Test
     void areThereAfterARestart() {
-        bans.take(List.of(ban(Kind.NETWORK, "10.0.0.0/8", 9_000)));
-        assertEquals(bans.all(), Bans.open(store, SPACE, clock).all());
-        assertNotNull(Bans.open(store, SPACE, clock).ofClient("any", HERE));
+        bans.mergeLegacy(List.of(ban(Kind.NETWORK, "10.0.0.0/8", 9_000)));
+        assertEquals(legacy(bans), legacy(open(store)));
+        assertNotNull(open(store).ofClient("any", HERE));
     }
 
     /** A node starts all the same. */
     @Test
     void oneThatCantBeReadIsLeftOut() {
-        bans.take(List.of(ban(Kind.CLIENT, "c", Ban.FOREVER)));
+        bans.mergeLegacy(List.of(ban(Kind.CLIENT, "c", Ban.FOREVER)));
         try (Batch batch = store.newBatch()) {
             batch.put(SPACE, "ban/CLIENT:d".getBytes(UTF_8), new byte[] {9});
             store.write(batch);
         }
-        assertEquals(bans.all(), Bans.open(store, SPACE, clock).all());
+        assertEquals(legacy(bans), legacy(open(store)));
     }
 
     @Test
     void oneThatHasEndedCanBeFollowedByAnother() {
-        bans.take(List.of(ban(Kind.CLIENT, "c", 2_000)));
+        bans.mergeLegacy(List.of(ban(Kind.CLIENT, "c", 2_000)));
         now = 3_000;
-        bans.add(ban(Kind.CLIENT, "c", 9_000));
+        bans.add(ban(Kind.CLIENT, "c", 9_000)).join();
         assertNotNull(bans.ofClient("c", HERE));
-        assertNotNull(Bans.open(store, SPACE, clock).ofClient("c", HERE));
+        assertNotNull(open(store).ofClient("c", HERE));
     }
 
     /** The node that lifted it has a clock that is ahead. */
     @Test
     void oneThatWasLiftedCanBeAddedAgain() {
         Ban first = ban(Kind.CLIENT, "c", Ban.FOREVER);
-        bans.take(List.of(first));
-        bans.take(List.of(first.lifted(5_000)));
+        bans.mergeLegacy(List.of(first));
+        bans.mergeLegacy(List.of(first.lifted(5_000)));
         assertNull(bans.ofClient("c", HERE));
-        bans.add(ban(Kind.CLIENT, "c", Ban.FOREVER));
+        bans.add(ban(Kind.CLIENT, "c", Ban.FOREVER)).join();
         assertNotNull(bans.ofClient("c", HERE));
     }
 
     /** Each has heard of something that the other has not, in whatever order they tell. */
     @Test
     void theNewerOneCountsAtAllNodes() {
-        Bans other = Bans.open(new MemoryStore(List.of(SPACE)), SPACE, clock);
+        Bans other = open(new MemoryStore(List.of(SPACE)));
         Ban first = ban(Kind.CLIENT, "c", Ban.FOREVER);
-        bans.take(List.of(first));
-        other.take(List.of(first));
+        bans.mergeLegacy(List.of(first));
+        other.mergeLegacy(List.of(first));
         now = 2_000;
-        bans.take(List.of(first.lifted(now)));
+        bans.mergeLegacy(List.of(first.lifted(now)));
         List<Ban> told = new ArrayList<>();
         other.listen(told::add);
-        other.take(bans.all());
-        bans.take(List.of(first));
-        assertEquals(bans.all(), other.all());
-        assertEquals(bans.all(), told);
+        other.mergeLegacy(legacy(bans));
+        bans.mergeLegacy(List.of(first));
+        assertEquals(legacy(bans), legacy(other));
+        assertEquals(legacy(bans), told);
         assertNull(other.ofClient("c", HERE));
         now = 3_000;
-        other.take(List.of(ban(Kind.CLIENT, "c", Ban.FOREVER)));
-        bans.take(other.all());
+        other.mergeLegacy(List.of(ban(Kind.CLIENT, "c", Ban.FOREVER)));
+        bans.mergeLegacy(legacy(other));
         assertNotNull(bans.ofClient("c", HERE));
-        other.take(bans.all());
+        other.mergeLegacy(legacy(bans));
         assertEquals(2, told.size());
+    }
+
+    @Test
+    void finalizingMergesTheListsOfAllNodesIntoTheStore() {
+        Bans other = open(new MemoryStore(List.of(SPACE)));
+        Ban pardoned = ban(Kind.CLIENT, "pardoned", Ban.FOREVER);
+        bans.mergeLegacy(List.of(pardoned, ban(Kind.USER, "ann", Ban.FOREVER)));
+        other.mergeLegacy(List.of(pardoned.lifted(now), ban(Kind.NETWORK, "10.0.0.0/8", 9_000)));
+        assertEquals(0, metadata.local(Bans.TABLE).size());
+
+        metadata.features().raise(FeatureLevel.V2);
+
+        for (Bans node : List.of(bans, other, open(store), open(new MemoryStore(List.of(SPACE))))) {
+            assertEquals(List.of("10.0.0.0/8", "ann"), active(node));
+            assertEquals(List.of(), legacy(node));
+        }
+    }
+
+    @Test
+    void aLateMigrationDoesNotRestoreALiftedBan() {
+        Bans other = open(new MemoryStore(List.of(SPACE)));
+        Ban ban = ban(Kind.CLIENT, "c", Ban.FOREVER);
+        bans.add(ban).join();
+        other.add(ban).join();
+        bans.close();
+        metadata.features().raise(FeatureLevel.V2);
+        other.lift(ban, now).join();
+
+        assertEquals(List.of(), active(open(store)));
+        assertEquals(List.of(), active(other));
+    }
+
+    @Test
+    void aFailedMigrationKeepsTheBansUntilTheNextAttempt() {
+        bans.add(ban(Kind.CLIENT, "c", Ban.FOREVER)).join();
+        metadata.setCurrent(false);
+        metadata.features().raise(FeatureLevel.V2);
+        bans.close();
+        assertEquals(List.of("c"), active(bans));
+
+        metadata.setCurrent(true);
+        assertEquals(List.of(), legacy(open(store)));
+        assertEquals(Set.of("CLIENT:c"), metadata.local(Bans.TABLE).keySet());
+    }
+
+    @Test
+    void expiredAndLongLiftedBansLeaveTheStore() {
+        metadata.features().raise(FeatureLevel.V2);
+        bans.add(ban(Kind.CLIENT, "expired", 2_000)).join();
+        bans.lift(ban(Kind.CLIENT, "lifted", Ban.FOREVER), now).join();
+        now += 8L * 24 * 3_600_000;
+        bans.add(ban(Kind.CLIENT, "c", Ban.FOREVER)).join();
+        assertEquals(Set.of("CLIENT:c"), metadata.local(Bans.TABLE).keySet());
     }
 
     /** As they are on the disks of releases, and told to other nodes. */

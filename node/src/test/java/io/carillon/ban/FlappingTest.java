@@ -3,9 +3,9 @@ package io.carillon.ban;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.loop.TimeOfDay;
+import io.carillon.metadata.InMemoryMetadataStore;
 import io.carillon.storage.Space;
 import io.carillon.storage.memory.MemoryStore;
 import java.net.InetSocketAddress;
@@ -22,7 +22,13 @@ final class FlappingTest {
     private long now = 1_000_000;
     private long monotonic;
     private final TimeOfDay clock = () -> Instant.ofEpochMilli(now);
-    private final Bans bans = Bans.open(new MemoryStore(List.of(SPACE)), SPACE, clock);
+    private final Bans bans =
+            Bans.open(
+                    new InMemoryMetadataStore(),
+                    new MemoryStore(List.of(SPACE)),
+                    SPACE,
+                    clock,
+                    Runnable::run);
     private final Flapping flapping =
             new Flapping(bans, clock, () -> monotonic, 3, 60_000, 300_000);
 
@@ -80,6 +86,6 @@ final class FlappingTest {
             off.accept("pump");
         }
         assertEquals(0, off.banned());
-        assertTrue(bans.all().isEmpty());
+        assertEquals(0, bans.activeAfter("").count());
     }
 }

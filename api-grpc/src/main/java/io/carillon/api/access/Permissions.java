@@ -106,6 +106,7 @@ public final class Permissions {
                 ADMIN,
                 ClusterServiceGrpc.getRetireNodeMethod(),
                 ClusterServiceGrpc.getRemoveNodeMethod(),
+                ClusterServiceGrpc.getFinalizeUpgradeMethod(),
                 ClientServiceGrpc.getDeleteSessionMethod(),
                 ClientServiceGrpc.getGiveSessionMethod(),
                 ClientServiceGrpc.getPurgeQueueMethod(),

@@ -39,6 +39,7 @@ final class PlainRoutes {
                     query(GET, "explain", "DiagnosisService/Explain"),
                     query(GET, "trace", "DiagnosisService/Trace"),
                     query(GET, "cluster", "ClusterService/GetCluster"),
+                    query(POST, "cluster/finalize", "ClusterService/FinalizeUpgrade"),
                     query(GET, "shards", "ClusterService/ListShards"),
                     query(GET, "bans", "BanService/ListBans"),
                     query(DELETE, "bans/{value}", "BanService/LiftBan"),

@@ -7,6 +7,8 @@ import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.ClusterServiceGrpc.ClusterServiceImplBase;
 import io.carillon.api.v1.DrainNodeRequest;
 import io.carillon.api.v1.DrainProgress;
+import io.carillon.api.v1.FinalizeUpgradeRequest;
+import io.carillon.api.v1.FinalizeUpgradeResponse;
 import io.carillon.api.v1.GetClusterRequest;
 import io.carillon.api.v1.ListShardsRequest;
 import io.carillon.api.v1.ListShardsResponse;
@@ -118,6 +120,12 @@ final class ClusterApi extends ClusterServiceImplBase {
                     nodes.ask(nodes.self(), request);
                     return RemoveNodeResponse.getDefaultInstance();
                 });
+    }
+
+    @Override
+    public void finalizeUpgrade(
+            FinalizeUpgradeRequest request, StreamObserver<FinalizeUpgradeResponse> caller) {
+        Reply.one(caller, () -> nodes.ask(nodes.self(), request).getUpgradeFinalized());
     }
 
     @Override

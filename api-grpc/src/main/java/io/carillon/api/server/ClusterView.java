@@ -42,6 +42,9 @@ final class ClusterView {
                 .setSize(self.getSize())
                 .setHasMajority(self.getHasMajority())
                 .setReplicas(self.getReplicas())
+                .setFeatureLevel(self.getNode().getFeatureLevel())
+                .setMaxFeatureLevel(
+                        all.values().stream().mapToInt(Node::getMaxFeatureLevel).min().orElse(0))
                 .addAllNodes(all.values())
                 .build();
     }

@@ -41,7 +41,6 @@ record Services(
                         new DiagnosisApi(nodes),
                         new UserApi(nodes),
                         new AclApi(nodes),
-                        new BanApi(nodes),
                         new BridgeApi(nodes),
                         new SinkApi(nodes),
                         new ImportApi(nodes),

@@ -1,6 +1,7 @@
 package io.carillon.admin.importer;
 
 import com.google.rpc.Code;
+import io.carillon.admin.message.ImportReceipts;
 import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.api.Refused;
@@ -11,6 +12,7 @@ import io.carillon.api.v1.ImportStateResponse;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.shard.Imports;
 import io.carillon.shard.api.ImportOutcome;
+import io.carillon.shard.api.Publication;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,14 +21,17 @@ import java.util.function.Supplier;
 /** Imports what belongs to the shards that this node leads. Calls block; on virtual threads. */
 public final class ImportAnswers {
     private final Imports imports;
+    private final ImportReceipts receipts;
     private final ImportDecoder decoder;
 
     public ImportAnswers(
             Imports imports,
+            ImportReceipts receipts,
             int messageBytesMax,
             long sessionExpiryMillisMax,
             InstantSource clock) {
         this.imports = imports;
+        this.receipts = receipts;
         this.decoder =
                 new ImportDecoder(
                         messageBytesMax, Math.ceilDiv(sessionExpiryMillisMax, 1_000), clock);
@@ -51,12 +56,18 @@ public final class ImportAnswers {
                         .toList();
         List<Supplier<ImportResult>> retained =
                 request.getRetainedList().stream()
-                        .map(each -> begin(() -> imports.retained(decoder.retained(each), dryRun)))
+                        .map(each -> begin(() -> retain(decoder.retained(each), dryRun)))
                         .toList();
         ImportStateResponse.Builder response = ImportStateResponse.newBuilder();
         sessions.forEach(each -> response.addSessions(each.get()));
         retained.forEach(each -> response.addRetained(each.get()));
         return response.build();
+    }
+
+    private CompletableFuture<ImportOutcome> retain(Publication message, boolean dryRun) {
+        return receipts.handles(message)
+                ? receipts.store(message, dryRun)
+                : imports.retained(message, dryRun);
     }
 
     private static Supplier<ImportResult> begin(Start start) {

@@ -11,13 +11,18 @@ import io.carillon.shard.Shards;
 import io.carillon.topic.TopicTrie;
 
 /** Serves requests about this node's subscriptions and retained messages, and publishes. */
-public record MessageHandlers(String node, TopicTrie trie, Shards shards, Publishing publishing) {
+public record MessageHandlers(
+        String node,
+        TopicTrie trie,
+        Shards shards,
+        Publishing publishing,
+        ImportReceipts receipts) {
     public void register(Handlers handlers) {
         LedShards led = new LedShards(shards);
         handlers.on(
                 FindSubscriptions.class, new SubscriptionSearch(node, trie.directory(), led)::find);
         handlers.on(ListRetainedRequest.class, new RetainedPages(shards, led)::read);
-        handlers.on(ReadRetained.class, new RetainedSlices(shards)::read);
+        handlers.on(ReadRetained.class, new RetainedSlices(shards, receipts)::read);
         handlers.on(
                 PublishRequest.class,
                 request -> publishing.publish(request, Publishing.Permit.ADMIN));

@@ -36,8 +36,10 @@ final class RetainedSlices {
                     .thenComparing(io.carillon.api.v1.Message::getTopic);
 
     private final Shards shards;
+    private final ImportReceipts receipts;
 
-    RetainedSlices(Shards shards) {
+    RetainedSlices(Shards shards, ImportReceipts receipts) {
+        this.receipts = receipts;
         this.shards = shards;
     }
 
@@ -91,6 +93,10 @@ final class RetainedSlices {
             }
         }
         await(deletions);
+        if (question.getPurge() && question.getShard() == 0 && token.isEmpty()) {
+            sums.computeIfAbsent("", _ -> new Sum()).messages +=
+                    receipts.purge(Topics.filter(question.getFilter()));
+        }
         RetainedSlice.Builder slice = RetainedSlice.newBuilder().setShards(shards.count());
         sums.forEach(
                 (prefix, sum) ->

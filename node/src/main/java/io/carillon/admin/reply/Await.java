@@ -2,6 +2,7 @@ package io.carillon.admin.reply;
 
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
+import io.carillon.metadata.MetadataException;
 import io.carillon.shard.NotLeader;
 import io.carillon.shard.store.ShardStopped;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +44,7 @@ public final class Await {
         return switch (failure.getCause()) {
             case NotLeader elsewhere ->
                     new Refused(Code.FAILED_PRECONDITION, String.valueOf(elsewhere.getMessage()));
+            case MetadataException metadata -> MetadataCalls.refused(metadata);
             case ShardStopped stopped ->
                     new Refused(Code.UNAVAILABLE, String.valueOf(stopped.getMessage()));
             case null, default ->

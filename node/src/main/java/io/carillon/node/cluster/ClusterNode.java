@@ -223,7 +223,7 @@ public final class ClusterNode implements Deployment {
 
     @Override
     public void share(Bans known) {
-        bans = new SharedBans(known);
+        bans = known.isReplicated() ? null : new SharedBans(known);
     }
 
     @Override

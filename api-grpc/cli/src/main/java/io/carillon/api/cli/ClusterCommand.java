@@ -8,16 +8,21 @@ import io.carillon.api.v1.AwaitSyncRequest;
 import io.carillon.api.v1.Cluster;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
+import io.carillon.api.v1.FinalizeUpgradeRequest;
+import io.carillon.api.v1.FinalizeUpgradeResponse;
 import io.carillon.api.v1.GetClusterRequest;
 import io.carillon.api.v1.Node;
 import io.carillon.api.v1.SyncProgress;
 import java.util.Iterator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
 /** The cluster as a whole. */
-@Command(name = "cluster", description = "Shows cluster health and replication progress.")
+@Command(
+        name = "cluster",
+        description = "Shows cluster health and replication progress, and finalizes upgrades.")
 final class ClusterCommand {
     @ParentCommand Carillonctl ctl;
 
@@ -38,6 +43,7 @@ final class ClusterCommand {
                                         ? Cell.good("available")
                                         : Cell.bad("lost: the cluster cannot serve clients"));
                     }
+                    head.add("Feature level", featureLevel(cluster));
                     cluster.getNodesList().stream()
                             .filter(Node::getSelf)
                             .flatMap(node -> node.getDifferingSettingsList().stream())
@@ -60,6 +66,43 @@ final class ClusterCommand {
                 }
             }
         }
+    }
+
+    @Command(
+            name = "finalize",
+            description = {
+                "Completes an upgrade by raising the feature level, also on a standalone node.",
+                "This enables new features and data formats. Rollback is impossible afterwards."
+            })
+    void finalizeUpgrade(
+            @Option(
+                            names = "--dry-run",
+                            description = "Only check that all nodes support the new level.")
+                    boolean dryRun,
+            @Option(names = "--yes", description = "Don't ask on a terminal.") boolean yes) {
+        ctl.confirm(yes || dryRun || !ctl.out().screen().terminal(), "Finalizing the upgrade");
+        FinalizeUpgradeResponse done =
+                stub().finalizeUpgrade(
+                                FinalizeUpgradeRequest.newBuilder().setDryRun(dryRun).build());
+        String change = dryRun ? "can be raised to" : "is now";
+        ctl.out()
+                .done(
+                        done,
+                        "The feature level %s %d."
+                                .formatted(
+                                        done.getPreviousFeatureLevel() == done.getFeatureLevel()
+                                                ? "is already"
+                                                : change,
+                                        done.getFeatureLevel()));
+    }
+
+    private static String featureLevel(Cluster cluster) {
+        int level = cluster.getFeatureLevel();
+        if (level < cluster.getMaxFeatureLevel()) {
+            return "%d (all nodes support %d; to enable it: carillonctl cluster finalize)"
+                    .formatted(level, cluster.getMaxFeatureLevel());
+        }
+        return level == 0 ? "" : Integer.toString(level);
     }
 
     private static String sentence(SyncProgress now) {

@@ -15,10 +15,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells the other nodes the bans that this one knows, and takes up theirs: so one that was away
- * hears of what it has missed.
- */
+/** Exchanges bans through a Hazelcast map, as older releases do. Used only at feature level 1. */
 public final class SharedBans implements OwnPart, Follower {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
 
@@ -30,17 +27,24 @@ public final class SharedBans implements OwnPart, Follower {
 
     /** Tells each change from now on; the map begins with all there are. */
     public void shareThrough(SharedMap map, Loop loop) {
-        bans.listen(ban -> loop.offer(() -> map.put(ban.key(), ban.toBytes())));
+        bans.listen(
+                ban -> {
+                    if (!bans.isReplicated()) {
+                        loop.offer(() -> map.put(ban.key(), ban.toBytes()));
+                    }
+                });
     }
 
     @Override
     public Iterator<Map.Entry<String, byte[]>> entries() {
-        return bans.all().stream().map(ban -> Map.entry(ban.key(), ban.toBytes())).iterator();
+        return bans.legacy().values().stream()
+                .map(ban -> Map.entry(ban.key(), ban.toBytes()))
+                .iterator();
     }
 
     @Override
     public boolean has(String key) {
-        return bans.has(key);
+        return bans.legacy().containsKey(key);
     }
 
     @Override
@@ -55,11 +59,11 @@ public final class SharedBans implements OwnPart, Follower {
             try {
                 heard.add(Ban.parse(each));
             } catch (IllegalArgumentException e) {
-                LOG.warn("a ban that {} tells is not understood: {}", owner, e.getMessage());
+                LOG.warn("ignoring an unreadable ban from node {}: {}", owner, e.getMessage());
             }
         }
         // Taking them up blocks on the disk. One that is gone has ended, here as well.
-        Thread.startVirtualThread(() -> bans.take(heard));
+        Thread.startVirtualThread(() -> bans.mergeLegacy(heard));
     }
 
     @Override

@@ -26,7 +26,7 @@ import java.util.Set;
  * Gives sessions, retained messages and bans to a broker, which replaces nothing that it has.
  *
  * <p>That alone would bring back what has ended since an earlier run. So an import of which nothing
- * was refused leaves a receipt, a retained message named after its source, and is not made again.
+ * was refused leaves a receipt named after its source, and is not made again.
  */
 public final class StateUpload {
     private static final String RECEIPTS = "$carillon/imports/";
@@ -76,7 +76,7 @@ public final class StateUpload {
             reportAll(
                     plan,
                     Outcome.KEPT,
-                    "imported before, says the retained message " + RECEIPTS + plan.digest());
+                    "imported before, according to the receipt " + RECEIPTS + plan.digest());
             return;
         }
         if (receipt.getOutcome() != Outcome.IMPORTED) {

@@ -1,0 +1,20 @@
+package io.carillon.admin;
+
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.api.v1.FinalizeUpgradeRequest;
+import io.carillon.api.v1.FinalizeUpgradeResponse;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.store.ReplicatedMetadata;
+
+/** Raises the feature level at an operator's request. Blocks. */
+public record UpgradeFinalizer(ReplicatedMetadata metadata) {
+    public FinalizeUpgradeResponse run(FinalizeUpgradeRequest request) throws Refused {
+        return FinalizeUpgradeResponse.newBuilder()
+                .setPreviousFeatureLevel(metadata.features().current())
+                .addAllMissingNodes(
+                        MetadataCalls.await(metadata.finalizeUpgrade(request.getDryRun())))
+                .setFeatureLevel(FeatureLevel.LATEST)
+                .build();
+    }
+}

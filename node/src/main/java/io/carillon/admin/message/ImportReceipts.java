@@ -1,0 +1,111 @@
+package io.carillon.admin.message;
+
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataException;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+import io.carillon.metadata.MetadataWrite;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.shard.Shards;
+import io.carillon.shard.api.ImportOutcome;
+import io.carillon.shard.api.Publication;
+import io.carillon.topic.FilterMatcher;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records which sources were imported. The API names a receipt by a topic, because at feature level
+ * 1 it is a retained message; from level 2 on it is a row of the metadata store.
+ */
+public record ImportReceipts(MetadataStore metadata, Shards shards) {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.admin");
+
+    private static final String PREFIX = "$carillon/imports/";
+    private static final MetadataTable TABLE = MetadataTable.global("import-receipts");
+
+    /** Whether an imported retained message belongs in the metadata store. */
+    public boolean handles(Publication imported) {
+        return metadata.features().isAtLeast(FeatureLevel.V2)
+                && imported.message().topic().name().startsWith(PREFIX);
+    }
+
+    /**
+     * Stores a receipt unless it exists, as a row or as a retained message that is not migrated.
+     */
+    public CompletableFuture<ImportOutcome> store(Publication receipt, boolean dryRun) {
+        return shards.imports()
+                .retained(receipt, true)
+                .thenCompose(
+                        retained ->
+                                retained instanceof ImportOutcome.Stored
+                                        ? storeRow(receipt.message(), dryRun)
+                                        : CompletableFuture.completedFuture(retained));
+    }
+
+    private CompletableFuture<ImportOutcome> storeRow(Message receipt, boolean dryRun) {
+        CompletableFuture<Boolean> isNew =
+                dryRun
+                        ? metadata.get(TABLE, receipt.topic().name()).thenApply(Optional::isEmpty)
+                        : insert(receipt);
+        return isNew.thenApply(
+                stored -> stored ? new ImportOutcome.Stored() : new ImportOutcome.Kept());
+    }
+
+    private CompletableFuture<Boolean> insert(Message receipt) {
+        return metadata.commitEach(
+                        List.of(
+                                MetadataWrite.put(TABLE, receipt.topic().name(), receipt.payload())
+                                        .ifAbsent()))
+                .thenApply(List::getFirst);
+    }
+
+    /** Deletes the receipts that a filter matches, and returns their number. Blocks. */
+    int purge(TopicFilter filter) throws Refused {
+        FilterMatcher matcher = new FilterMatcher(filter);
+        List<MetadataWrite> deletes =
+                metadata.local(TABLE).keySet().stream()
+                        .filter(topic -> matcher.matches(Topic.of(topic)))
+                        .map(topic -> MetadataWrite.delete(TABLE, topic))
+                        .toList();
+        return MetadataCalls.await(metadata.commitEach(deletes)).size();
+    }
+
+    /** At feature level 2, moves the retained receipts of the shards led here to the store. */
+    public void migrateWhenFinalized() {
+        var _ =
+                metadata.caughtUp()
+                        .runAfterBothAsync(
+                                metadata.features().reached(FeatureLevel.V2),
+                                () -> IntStream.range(0, shards.count()).forEach(this::migrate),
+                                Thread::startVirtualThread);
+    }
+
+    private void migrate(int shard) {
+        try {
+            RetainedReader reader =
+                    new RetainedReader(shards, shard, TopicFilter.of(PREFIX + "#"), null);
+            while (reader.hasNext()) {
+                Message receipt = reader.take().message();
+                MetadataCalls.await(insert(receipt));
+                shards.retain(
+                        new Publication(
+                                Message.of(receipt.topic(), new byte[0]),
+                                QoS.AT_LEAST_ONCE,
+                                true,
+                                null),
+                        null);
+            }
+        } catch (Refused | MetadataException e) { // they stay valid as retained messages
+            LOG.debug("not migrating the import receipts of shard {}: {}", shard, e.getMessage());
+        }
+    }
+}
