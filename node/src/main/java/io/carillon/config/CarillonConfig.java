@@ -22,6 +22,7 @@ import io.carillon.config.listener.MqttSnConfig;
 import io.carillon.config.node.AdminConfig;
 import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.AdminTlsConfig;
+import io.carillon.config.node.ClientClassConfig;
 import io.carillon.config.node.HttpKeys;
 import io.carillon.config.node.LogConfig;
 import io.carillon.config.node.MqttKeys;
@@ -65,6 +66,7 @@ public record CarillonConfig(
         AddressConfig addresses,
         DiscoveryConfig discovery,
         Optional<PeerTlsConfig> clusterTls,
+        List<ClientClassConfig> classes,
         Map<String, BridgeConfig> bridges,
         Map<String, SinkConfig> sinks,
         AdminConfig admin,
@@ -105,6 +107,7 @@ public record CarillonConfig(
                                     AddressConfig.KEYS,
                                     DiscoveryKeys.KEYS,
                                     PeerTlsConfig.KEYS),
+                            ClientClassConfig.SECTION,
                             BridgeKeys.SECTION,
                             SinkKeys.SECTION,
                             Section.of(
@@ -138,6 +141,7 @@ public record CarillonConfig(
                 AddressConfig.from(values),
                 DiscoveryKeys.from(values),
                 PeerTlsConfig.from(values),
+                ClientClassConfig.from(values, problems),
                 BridgeKeys.from(values, problems),
                 SinkKeys.from(values, problems),
                 AdminConfig.from(values, problems),

@@ -3,6 +3,7 @@ package io.carillon.config;
 import io.carillon.config.bridge.BridgeKeys;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerKeys;
+import io.carillon.config.node.ClientClassConfig;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Origin;
 import io.carillon.config.schema.Section;
@@ -48,6 +49,11 @@ public final class EffectiveConfig {
                     entry(yaml, key, key.path(listener.name()));
                 }
             }
+        }
+        for (ClientClassConfig each : config.classes()) {
+            ClientClassConfig.SECTION
+                    .keys()
+                    .forEach(key -> entry(yaml, key, key.path(each.name())));
         }
         for (String bridge : config.bridges().keySet()) {
             for (Key<?> key : BridgeKeys.SECTION.keys()) {

@@ -6,6 +6,7 @@ import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.listener.ListenerType;
 import io.carillon.config.listener.ProxyKeys;
+import io.carillon.config.node.ClientClassConfig;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Section;
@@ -52,9 +53,10 @@ final class ReferenceFile {
             if (section.equals(ListenerKeys.SECTION)) {
                 listeners(yaml);
             }
-            if (section.equals(BridgeKeys.SECTION)) {
+            if (section.equals(BridgeKeys.SECTION) || section.equals(ClientClassConfig.SECTION)) {
+                String name = section.equals(BridgeKeys.SECTION) ? "plant" : "backends";
                 for (Key<?> key : section.keys()) {
-                    entry(yaml, key, key.path("plant"), key.example(), Style.NAME_COMMENTED, true);
+                    entry(yaml, key, key.path(name), key.example(), Style.NAME_COMMENTED, true);
                 }
             }
             if (section.equals(SinkKeys.SECTION)) {

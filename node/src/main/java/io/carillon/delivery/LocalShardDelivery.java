@@ -51,7 +51,8 @@ public final class LocalShardDelivery implements ShardDelivery {
             List<SharedSelection.One> chosen,
             @Nullable PublishReceipt receipt) {
         for (LoopTargets each : deliveryLoops) {
-            if (each.deliveryLoop() >= firstShardLoop) {
+            if (each.deliveryLoop() >= firstShardLoop
+                    && each.wants(publication.message().topic())) {
                 deliver(publication, each.deliveryLoop(), each.targets(), receipt);
             }
         }

@@ -150,6 +150,12 @@ public enum Metric {
     SUBSCRIPTIONS_SHARED(GAUGE, "subscriptions.shared", "Shared subscriptions"),
     SESSIONS(GAUGE, "sessions", "Durable (persistent) sessions, connected or offline"),
     SESSIONS_CONNECTED(GAUGE, "sessions.connected", "Durable sessions with a client connected"),
+    SESSIONS_EVICTED(GAUGE, "sessions.evicted", "Offline sessions that are only on disk"),
+    SESSION_LOADS(COUNTER, "session.loads", "Evicted sessions loaded from disk"),
+    BROADCASTS_PENDING(
+            GAUGE,
+            "broadcasts.pending",
+            "Stored broadcasts not yet copied to all queues of evicted sessions, counted per shard"),
     SESSIONS_BYTES(
             GAUGE,
             "sessions.bytes",

@@ -159,7 +159,10 @@ record Core(
                         access.rights(),
                         time,
                         Limits.shards(
-                                config, deployment.reattachMillis(), connectorLimits.queues()),
+                                config,
+                                metadata.features(),
+                                deployment.reattachMillis(),
+                                connectorLimits.queues()),
                         shardMetrics);
         all.set(shards);
         List<? extends DeliveryLoop> eventLoopDeliveries =

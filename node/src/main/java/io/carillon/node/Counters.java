@@ -98,7 +98,11 @@ final class Counters {
                 .read(
                         Metric.CLOCK_AHEAD,
                         () -> (System.currentTimeMillis() - core.time().millis()) / 1_000)
-                .read(Metric.SUBSCRIPTIONS, core.trie()::subscriptionCount)
+                .read(
+                        Metric.SUBSCRIPTIONS,
+                        () ->
+                                core.trie().subscriptionCount()
+                                        + core.shardMetrics().subscriptionsEvicted.get())
                 .read(Metric.SUBSCRIPTIONS_SHARED, core.trie()::sharedSubscriptionCount)
                 .read(Metric.LOOP_PENDING, core.shardLoops()::pending)
                 .read(Metric.LOOP_FAILURES, core.shardLoops()::failures);
@@ -185,6 +189,9 @@ final class Counters {
     private static void shards(BrokerMetrics.Builder metrics, ShardMetrics shards) {
         metrics.read(Metric.SESSIONS, shards.sessions::get)
                 .read(Metric.SESSIONS_CONNECTED, shards.sessionsOnline::get)
+                .read(Metric.SESSIONS_EVICTED, shards.sessionsEvicted::get)
+                .read(Metric.SESSION_LOADS, shards.sessionLoads::sum)
+                .read(Metric.BROADCASTS_PENDING, shards.broadcastsPending::get)
                 .read(Metric.SESSIONS_BYTES, shards.sessionBytes::get)
                 .read(Metric.SESSIONS_REFUSED, shards.sessionsRefused::sum)
                 .read(Metric.SESSIONS_EXPIRED, shards.sessionsExpired::sum)

@@ -7,10 +7,12 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.TakeoverPolicy;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.ClientClassConfig;
 import io.carillon.config.node.Fsync;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.QueuePolicy;
 import io.carillon.config.node.StorageKeys;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ConnectProperties;
 import io.carillon.mqtt.packet.QoS;
@@ -23,6 +25,8 @@ import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.storage.rocks.RocksSettings;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The configuration in the words of the parts that it is for. */
 final class Limits {
@@ -141,8 +145,13 @@ final class Limits {
     }
 
     static ShardSettings shards(
-            CarillonConfig config, long reattachMillis, InternalQueues internalQueues) {
+            CarillonConfig config,
+            FeatureLevel features,
+            long reattachMillis,
+            InternalQueues internalQueues) {
         long nodes = config.get(ClusterKeys.ENABLED) ? config.get(ClusterKeys.SIZE) : 1;
+        int offlineMax =
+                config.get(MqttKeys.SESSIONS_OFFLINE_IN_MEMORY) / config.get(ClusterKeys.SHARDS);
         return new ShardSettings(
                 queue(config),
                 config.get(MqttKeys.QUEUE_QOS0_WHILE_OFFLINE),
@@ -157,7 +166,12 @@ final class Limits {
                         config.get(MqttKeys.SESSIONS_MAX_BYTES),
                         config.get(MqttKeys.SESSIONS_MAX_BYTES_PER_USER),
                         config.get(MqttKeys.MAX_TOPIC_BYTES),
-                        config.auth().takeover() == TakeoverPolicy.ANY));
+                        config.auth().takeover() == TakeoverPolicy.ANY,
+                        () -> features.isAtLeast(FeatureLevel.V2) ? offlineMax : Integer.MAX_VALUE,
+                        (int) nodes,
+                        Math.max(
+                                config.get(MqttKeys.SESSIONS_MAX_BYTES),
+                                config.memory().heapBytes() / 2)));
     }
 
     static RocksSettings store(CarillonConfig config) {
@@ -178,12 +192,26 @@ final class Limits {
     }
 
     private static QueueLimits queue(CarillonConfig config) {
+        boolean dropOldest = config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST;
+        int window = config.get(MqttKeys.MAX_INFLIGHT);
+        int fastWindow = Math.max(window, config.get(MqttKeys.MAX_INFLIGHT_FAST));
+        List<QueueLimits.ClientClass> classes = new ArrayList<>();
+        for (ClientClassConfig each : config.classes()) {
+            QueueLimits limits =
+                    new QueueLimits(
+                            each.queueMessagesMax(),
+                            each.queueBytesMax(),
+                            dropOldest,
+                            each.inflightMax().orElse(window),
+                            each.inflightMax().orElse(fastWindow));
+            classes.add(new QueueLimits.ClientClass(each.users(), each.groups(), limits));
+        }
         return new QueueLimits(
                 config.get(MqttKeys.QUEUE_MAX_MESSAGES),
                 config.get(MqttKeys.QUEUE_MAX_BYTES),
-                config.get(MqttKeys.QUEUE_POLICY) == QueuePolicy.DROP_OLDEST,
-                config.get(MqttKeys.MAX_INFLIGHT),
-                Math.max(
-                        config.get(MqttKeys.MAX_INFLIGHT), config.get(MqttKeys.MAX_INFLIGHT_FAST)));
+                dropOldest,
+                window,
+                fastWindow,
+                classes);
     }
 }

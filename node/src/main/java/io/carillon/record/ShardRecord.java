@@ -3,6 +3,8 @@ package io.carillon.record;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.storage.Batch;
+import io.carillon.storage.Space;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +110,24 @@ public sealed interface ShardRecord {
 
     /** Rows of the metadata store. */
     record MetadataChanged(List<KeyValue> rows) implements ShardRecord {}
+
+    /** Rows of evicted sessions, changed in this order. */
+    record RowsChanged(List<RowChange> changes) implements ShardRecord {}
+
+    /** A null value deletes the row. */
+    record RowChange(Space space, byte[] key, byte @Nullable [] value) {
+        public RowChange deleted() {
+            return new RowChange(space, key, null);
+        }
+
+        public void apply(Batch batch) {
+            if (value == null) {
+                batch.delete(space, key);
+            } else {
+                batch.put(space, key, value);
+            }
+        }
+    }
 
     /** What several parts of the shard have gathered in one turn. */
     record Combined(List<ShardRecord> records) implements ShardRecord {}

@@ -128,6 +128,11 @@ public final class Inbound {
         return bytes + (refused == null ? 0 : refused.bytes());
     }
 
+    /** True while a PUBREC waits for the outcome of routing. */
+    public boolean isRouting() {
+        return !unanswered.isEmpty();
+    }
+
     /** How many exchanges are open. */
     public int open() {
         return exchanges.size();

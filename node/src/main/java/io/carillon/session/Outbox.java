@@ -417,6 +417,9 @@ public final class Outbox {
 
     /** Applies to later offers; nothing is evicted now. */
     public void setLimits(QueueLimits limits) {
+        if (crashed) {
+            load(); // the former window bounds what may have been sent
+        }
         this.limits = limits;
     }
 

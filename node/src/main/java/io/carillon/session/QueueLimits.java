@@ -1,5 +1,10 @@
 package io.carillon.session;
 
+import io.carillon.record.Principal;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
 /**
  * The limits of one client's queue.
  *
@@ -10,11 +15,66 @@ package io.carillon.session;
  * @param inflightMax the most QoS 1 and 2 messages in flight, whatever a client can take
  * @param fastInflightMax the same for a transient session whose client acknowledges promptly; not
  *     less than {@code inflightMax}
+ * @param classes replace these limits for some users; the first match applies
  */
 public record QueueLimits(
-        long messagesMax, long bytesMax, boolean dropOldest, int inflightMax, int fastInflightMax) {
+        long messagesMax,
+        long bytesMax,
+        boolean dropOldest,
+        int inflightMax,
+        int fastInflightMax,
+        List<ClientClass> classes) {
+
+    /** The limits of some users and groups. */
+    public record ClientClass(Set<String> users, Set<String> groups, QueueLimits limits) {
+        boolean contains(Principal client) {
+            return (client.userName() != null && users.contains(client.userName()))
+                    || !Collections.disjoint(groups, client.groups());
+        }
+    }
+
+    /** The same for all clients. */
+    public QueueLimits(
+            long messagesMax,
+            long bytesMax,
+            boolean dropOldest,
+            int inflightMax,
+            int fastInflightMax) {
+        this(messagesMax, bytesMax, dropOldest, inflightMax, fastInflightMax, List.of());
+    }
+
     /** With a window that does not grow. */
     public QueueLimits(long messagesMax, long bytesMax, boolean dropOldest, int inflightMax) {
         this(messagesMax, bytesMax, dropOldest, inflightMax, inflightMax);
+    }
+
+    /** The limits that apply to a client. */
+    public QueueLimits of(Principal client) {
+        for (ClientClass each : classes) {
+            if (each.contains(client)) {
+                return each.limits();
+            }
+        }
+        return this;
+    }
+
+    /** These limits, with no queue above that size. */
+    public QueueLimits cappedAt(long bytes) {
+        List<ClientClass> capped =
+                classes.stream()
+                        .map(
+                                each ->
+                                        new ClientClass(
+                                                each.users(),
+                                                each.groups(),
+                                                each.limits().cappedAt(bytes)))
+                        .toList();
+        return new QueueLimits(
+                messagesMax,
+                Math.min(bytesMax, bytes),
+                dropOldest,
+                inflightMax,
+                fastInflightMax,
+                capped);
     }
 }

@@ -16,6 +16,7 @@ public final class SessionBytes {
     private static final int LEVEL_BYTES = 64;
     private static final int EXCHANGE_BYTES = 192;
     private static final int PICK_BYTES = 64;
+    private static final int EVICTED_BYTES = 16;
 
     /** What is remembered of messages that a client did not get, once there was one. */
     public static final int DECISIONS_BYTES = 1_024;
@@ -45,6 +46,11 @@ public final class SessionBytes {
             bytes += bytes(group);
         }
         return bytes;
+    }
+
+    /** Evicted sessions, which keep only their entries in the route summary. */
+    public static long ofEvicted(long sessions, long subscriptions) {
+        return EVICTED_BYTES * (sessions + subscriptions);
     }
 
     /** A subscription of any session. */

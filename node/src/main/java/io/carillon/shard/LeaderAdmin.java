@@ -2,6 +2,8 @@ package io.carillon.shard;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.EvictedRow;
 import io.carillon.record.Queued;
 import io.carillon.record.SessionRow;
 import io.carillon.session.DurableSession;
@@ -10,7 +12,9 @@ import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.QueuePage;
 import io.carillon.shard.api.SessionInfo;
 import io.carillon.shard.api.SessionState;
+import io.carillon.shard.evict.EvictedStore.Subscribed;
 import io.carillon.shard.lifecycle.Attachments;
+import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.state.Client;
@@ -41,16 +45,19 @@ public final class LeaderAdmin {
     private static final int READS_MAX = 50;
 
     private final ShardContext shard;
+    private final Sessions sessions;
     private final Attachments attachments;
     private final SendScheduler scheduler;
     private final QueueWriter queueing;
 
     LeaderAdmin(
             ShardContext shard,
+            Sessions sessions,
             Attachments attachments,
             SendScheduler scheduler,
             QueueWriter queueing) {
         this.shard = shard;
+        this.sessions = sessions;
         this.attachments = attachments;
         this.scheduler = scheduler;
         this.queueing = queueing;
@@ -69,6 +76,8 @@ public final class LeaderAdmin {
     /** The position of a scan over one shard's clients, which may change between slices. */
     public static final class Cursor {
         private @Nullable Iterator<Client> remaining;
+        private String lastEvicted = "";
+        private boolean done;
     }
 
     /** The next clients of a scan; empty at its end. */
@@ -77,6 +86,9 @@ public final class LeaderAdmin {
         List<Brief> next = new ArrayList<>(max);
         while (next.size() < max && clients.hasNext()) {
             next.add(brief(clients.next()));
+        }
+        if (next.isEmpty()) {
+            evicted(cursor, max).forEach(row -> next.add(brief(row)));
         }
         return next;
     }
@@ -98,7 +110,38 @@ public final class LeaderAdmin {
                 }
             }
         }
-        return new Backlogs(found, !clients.hasNext());
+        if (!clients.hasNext()) {
+            for (EvictedRow row : evicted(cursor, LOOKS_MAX)) {
+                if (row.bytes() > 0) {
+                    found.add(new Backlog(brief(row), row.bytes()));
+                }
+            }
+        }
+        return new Backlogs(found, cursor.done);
+    }
+
+    private List<EvictedRow> evicted(Cursor cursor, int max) {
+        List<EvictedRow> rows = sessions.evicted().store().sessions(cursor.lastEvicted, max);
+        cursor.done = rows.isEmpty();
+        if (!cursor.done) {
+            cursor.lastEvicted = rows.getLast().session().clientId();
+        }
+        return rows;
+    }
+
+    /** The next subscriptions of evicted sessions, with one filter or any; empty at the end. */
+    public List<Subscribed> evictedSubscriptions(
+            @Nullable String filter, @Nullable Subscribed after) {
+        return sessions.evicted().store().subscriptions(filter, after, LOOKS_MAX);
+    }
+
+    /** The filters of evicted sessions that may match a topic. */
+    public List<String> evictedFilters(Topic topic) {
+        return shard.trie().summary().filters(topic, shard.deliveryLoop());
+    }
+
+    private static Brief brief(EvictedRow row) {
+        return new Brief(row.session().clientId(), row.session().userName(), false, true);
     }
 
     private Iterator<Client> resume(Cursor cursor) {
@@ -121,7 +164,7 @@ public final class LeaderAdmin {
     private @Nullable SessionInfo describe(String clientId, Predicate<Subscription> subscriptions) {
         Client client = shard.clients().get(clientId);
         if (client == null) {
-            return null;
+            return sessions.evicted().describe(clientId, subscriptions);
         }
         DurableSession session = client.session;
         SessionRow row = withWill(client.row());
@@ -152,7 +195,7 @@ public final class LeaderAdmin {
 
     /** How a session stands for such a message; null if the client has no durable one. */
     public @Nullable SessionState state(String clientId, Message like) {
-        Client client = shard.clients().get(clientId);
+        Client client = sessions.find(clientId);
         DurableSession session = client == null ? null : client.session;
         if (client == null || session == null) {
             return null;
@@ -163,7 +206,7 @@ public final class LeaderAdmin {
         return new SessionState(
                 client.requireSubscriber(),
                 List.copyOf(session.subscriptions().values()),
-                shard.settings().queue(clientId),
+                shard.settings().queue(clientId).of(client.principal),
                 outbox.size(),
                 outbox.isFullFor(like.bytes()),
                 outbox.isWindowFull(),
@@ -198,7 +241,7 @@ public final class LeaderAdmin {
      * @return how many; null if there is no durable session (any more)
      */
     public @Nullable Integer purge(String clientId, long endSeq, int max) {
-        Client client = shard.clients().get(clientId);
+        Client client = sessions.find(clientId);
         if (client == null || client.session == null) {
             return null;
         }
@@ -213,7 +256,7 @@ public final class LeaderAdmin {
      * Disconnects a client and deletes its session. Returns the dropped messages, null if unknown.
      */
     public @Nullable Long delete(String clientId, String cause) {
-        Client client = shard.clients().get(clientId);
+        Client client = sessions.find(clientId);
         if (client == null) {
             return null;
         }
@@ -226,7 +269,7 @@ public final class LeaderAdmin {
 
     /** Disconnects a client and reassigns its session to a user; false if it has none. */
     public boolean give(String clientId, String userName, String cause) {
-        Client client = shard.clients().get(clientId);
+        Client client = sessions.find(clientId);
         if (client == null || client.session == null || client.sink() != null) {
             return false;
         }
@@ -236,7 +279,7 @@ public final class LeaderAdmin {
     }
 
     private @Nullable DurableSession sessionOf(String clientId) {
-        Client client = shard.clients().get(clientId);
+        Client client = sessions.find(clientId);
         return client == null ? null : client.session;
     }
 

@@ -75,7 +75,7 @@ final class LeaderImports {
     }
 
     void session(SessionImport part, boolean dryRun, CompletableFuture<ImportOutcome> done) {
-        Client known = shard.clients().get(part.clientId());
+        Client known = sessions.find(part.clientId());
         if (known != null && !sessions.isOver(known)) {
             whenDurable(() -> done.complete(new ImportOutcome.Kept()), done);
             return;

@@ -83,7 +83,7 @@ final class Leadership {
         this.attachments = new Attachments(context, sessions, scheduler);
         this.commands = new ClientCommands(context, scheduler);
         this.deduplication = new DeduplicationTable(context);
-        this.queueing = new QueueWriter(context, scheduler, deduplication);
+        this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
         this.retaining = new RetainedStore(context, deduplication);
         this.deferred = new DeferredPublications(context, queueing::hasRoom);
         this.loader = new SessionLoader(context, sessions);
@@ -157,6 +157,9 @@ final class Leadership {
                 return true;
             }
         }
+        if (sessions.evicted().unloadSlice()) {
+            return true;
+        }
         retaining.forget();
         queueRounds.forget();
         return false;
@@ -164,7 +167,7 @@ final class Leadership {
 
     /** The operators' side. */
     LeaderAdmin supervision() {
-        return new LeaderAdmin(context, attachments, scheduler, queueing);
+        return new LeaderAdmin(context, sessions, attachments, scheduler, queueing);
     }
 
     /** The side of state that comes from other brokers. */

@@ -68,7 +68,7 @@ record ShardSite(
                 RouteAnnouncer.NONE,
                 publisher,
                 shardCount,
-                new SessionQuota(settings.sessions(), unused.sessionBytes),
+                new SessionQuota(settings.sessions(), unused.sessionBytes, () -> 0),
                 diskSpace,
                 rights,
                 watcher,

@@ -114,7 +114,8 @@ public final class Shards implements SessionOwner, RetainedSource {
             ShardSettings settings,
             ShardMetrics metrics) {
         Shards shards = new Shards(log, count, loops.size(), settings.ownQueues(), metrics);
-        SessionQuota sessionQuota = new SessionQuota(settings.sessions(), metrics.sessionBytes);
+        SessionQuota sessionQuota =
+                new SessionQuota(settings.sessions(), metrics.sessionBytes, trie::routeBytes);
         RetainedSource everywhere =
                 new AuthorizedRetained(retained == null ? shards : retained, rights);
         for (int i = 0; i < count; i++) {
@@ -226,9 +227,10 @@ public final class Shards implements SessionOwner, RetainedSource {
         return shards.length;
     }
 
-    /** The mean number of persistent sessions in the shards led here. */
+    /** The mean number of loaded sessions in the shards led here. */
     public long sessionsPerShard() {
-        return metrics.sessions.get() / Math.max(1, metrics.shardsLed.get());
+        return (metrics.sessions.get() - metrics.sessionsEvicted.get())
+                / Math.max(1, metrics.shardsLed.get());
     }
 
     public ShardMetrics metrics() {

@@ -38,4 +38,10 @@ public interface FilterListener {
      * @param total members at all; with 0 the last one has gone
      */
     void members(int party, TopicFilter sharedFilter, int connected, int total);
+
+    /** The party now wants these partitions of a filter; after {@link #first} it wants all. */
+    default void partitions(int party, TopicFilter filter, Partitions wanted) {}
+
+    /** A {@link SummaryPage} of the party was added or removed. */
+    default void summary(int party, String page, boolean present) {}
 }

@@ -1,9 +1,16 @@
 package io.carillon.topic;
 
+import io.carillon.mqtt.packet.Topic;
+
 /**
  * The targets of a message that one loop owns: what is handed to that loop as one task. Immutable.
  *
  * @param deliveryLoop the index of the loop
  * @param targets at least one
  */
-public record LoopTargets(int deliveryLoop, Targets targets) {}
+public record LoopTargets(int deliveryLoop, Targets targets) {
+    /** False if all of them want only other partitions. */
+    public boolean wants(Topic topic) {
+        return Partitions.of(targets).contains(topic);
+    }
+}

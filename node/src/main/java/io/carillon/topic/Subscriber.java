@@ -17,4 +17,9 @@ public interface Subscriber {
 
     /** True if a client is connected at this moment; decides between members of a shared group. */
     boolean online();
+
+    /** Never changes while subscribed. */
+    default Partitions partitions() {
+        return Partitions.ALL;
+    }
 }

@@ -4,6 +4,8 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,20 @@ public final class Target {
         this.retainAsPublished = a.retainAsPublished || b.retainAsPublished;
         this.identifiers = concat(a.identifiers, b.identifiers);
         this.own = a.own == a && b.own == b ? this : mergeNullable(a.own, b.own);
+    }
+
+    /** The target that the trie would find for these subscriptions, or null if none is selected. */
+    public static @Nullable Target of(
+            Subscriber subscriber,
+            Collection<Subscription> subscriptions,
+            Set<String> matchingFilters) {
+        Target merged = null;
+        for (Subscription each : subscriptions) {
+            if (matchingFilters.contains(each.filter().text())) {
+                merged = mergeNullable(merged, new Target(subscriber, each));
+            }
+        }
+        return merged;
     }
 
     /** The one target of two matching subscriptions of the same subscriber. */

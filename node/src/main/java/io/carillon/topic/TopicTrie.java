@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 public final class TopicTrie {
     private static final int DISTURBED_WALKS_MAX = 4;
+    private static final int ROUTE_BYTES = 150;
 
     private final Object writing = new Object();
     private final Writer writer;
@@ -52,6 +53,12 @@ public final class TopicTrie {
      * instead.
      */
     public Match match(Topic topic) {
+        // In this order: an evicted session enters the summary before it leaves the tree.
+        return writer.summary.addTo(matchLoaded(topic), topic);
+    }
+
+    /** The same without the proxies of evicted sessions. */
+    public Match matchLoaded(Topic topic) {
         for (int i = 0; i < DISTURBED_WALKS_MAX; i++) {
             long before = version.get();
             Found found = Walk.find(tree.root(), topic.utf8());
@@ -64,6 +71,23 @@ public final class TopicTrie {
             found = Walk.find(tree.root(), topic.utf8());
         }
         return Walk.union(found);
+    }
+
+    public RouteSummary summary() {
+        return writer.summary;
+    }
+
+    /** Adds or removes a {@link SummaryPage} of the shard with that delivery loop. */
+    public void summarize(
+            int deliveryLoop, String page, RouteSummary.Origin origin, boolean present) {
+        synchronized (writing) {
+            writer.summarize(deliveryLoop, page, origin, present);
+        }
+    }
+
+    /** Estimated heap use of the routes to other nodes and to evicted sessions. */
+    public long routeBytes() {
+        return ROUTE_BYTES * routeCount() + writer.summary.bytes();
     }
 
     /** The subscriptions themselves, for people. */

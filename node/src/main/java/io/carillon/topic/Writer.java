@@ -12,6 +12,7 @@ final class Writer {
     final Tree tree = new Tree();
     final MatchVersions stamps = new MatchVersions();
     final AtomicLong version = new AtomicLong();
+    final RouteSummary summary = new RouteSummary();
 
     /** Null on a node that is alone: nobody listens, and nobody stands in. */
     private final @Nullable DeliveryLoops deliveryLoops;
@@ -21,6 +22,7 @@ final class Writer {
     private long sharedSubscriptions;
     private long routes;
     private long filters;
+    private boolean anyPartitioned;
 
     /** Changed by the writer alone, read by any thread. */
     private volatile int groups;
@@ -96,6 +98,15 @@ final class Writer {
         return removed;
     }
 
+    void summarize(int deliveryLoop, String page, RouteSummary.Origin origin, boolean present) {
+        if (summary.set(deliveryLoop, page, origin, present)) {
+            changed(new byte[] {'#'});
+        }
+        if (deliveryLoops != null && origin == RouteSummary.Origin.LOCAL_LEADER) {
+            listener.summary(deliveryLoops.partyOfLoop(deliveryLoop), page, present);
+        }
+    }
+
     /** A durable member of a group has connected or disconnected. */
     void onlineChanged(Subscriber subscriber, String name, byte[] pattern) {
         Node node = tree.find(pattern);
@@ -114,12 +125,15 @@ final class Writer {
         int party = partyOf(target.subscriber());
         boolean firstOfParty =
                 deliveryLoops != null && party >= 0 && !node.hasTargets(deliveryLoops, party);
+        anyPartitioned |= party > 0 && !target.subscriber().partitions().isAll();
+        Partitions before = partitionsAt(node, target.subscriber());
         node.put(target);
         changed(pattern);
         filters += first ? 1 : 0;
         if (firstOfParty) {
             listener.first(party, filter);
         }
+        reportPartitions(node, target.subscriber(), filter, before);
         return replaced;
     }
 
@@ -127,14 +141,32 @@ final class Writer {
         if (node.find(subscriber) == null) {
             return false;
         }
+        Partitions before = partitionsAt(node, subscriber);
         node.remove(subscriber);
         changed(pattern);
         filters -= node.hasTargets() ? 0 : 1;
         int party = partyOf(subscriber);
         if (deliveryLoops != null && party >= 0 && !node.hasTargets(deliveryLoops, party)) {
             listener.last(party, filter);
+        } else {
+            reportPartitions(node, subscriber, filter, before);
         }
         return true;
+    }
+
+    private Partitions partitionsAt(Node node, Subscriber subscriber) {
+        Match match = anyPartitioned && partyOf(subscriber) > 0 ? node.match() : null;
+        return match == null
+                ? Partitions.ALL
+                : Partitions.of(match.targets(subscriber.deliveryLoop()));
+    }
+
+    private void reportPartitions(
+            Node node, Subscriber subscriber, TopicFilter filter, Partitions before) {
+        Partitions now = partitionsAt(node, subscriber);
+        if (!now.equals(before)) {
+            listener.partitions(partyOf(subscriber), filter, now);
+        }
     }
 
     private SharedGroup groupAt(Node node, String name, TopicFilter filter, byte[] pattern) {

@@ -3,6 +3,7 @@ package io.carillon.shard;
 import static io.carillon.shard.TestClient.Options.DURABLE;
 import static io.carillon.shard.TestClient.Options.TRANSIENT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
@@ -10,8 +11,10 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.state.SessionQuota;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +58,14 @@ final class SessionQuotaTest {
     }
 
     /** With ids, filters and wills, whether their clients are there or not. */
+    @Test
+    void aClusterReservesHeapForRoutesAndForAFailedNode() {
+        SessionLimits limits = new SessionLimits(1_000, 0, 65_535, false, () -> 0, 3, 1_000);
+        SessionQuota quota = new SessionQuota(limits, new AtomicLong(500), () -> 100);
+        assertNull(quota.exceededBy(100, null));
+        assertEquals("mqtt.sessions.maxBytes", quota.exceededBy(101, null));
+    }
+
     @Test
     void sessionsCountForAsLongAsTheyAreThere() {
         TestClient client = TestClient.connect(node, "c", DURABLE.will("will", "bye", 10));

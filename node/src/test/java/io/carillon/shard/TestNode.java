@@ -22,6 +22,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.ShardSettings;
@@ -111,6 +112,22 @@ final class TestNode {
         assertTrue(opened.isDone() && !opened.isCompletedExceptionally());
         this.router = new Router(trie, List.of(deliveryLoop), new LocalShardDelivery(1, shards));
         shards.begin();
+    }
+
+    /** The settings, with so many offline sessions of each shard kept in the heap. */
+    static ShardSettings evicting(ShardSettings usual, int offlineMax) {
+        return new ShardSettings(
+                usual.queue(),
+                usual.qos0WhileOffline(),
+                usual.subscriptionsMax(),
+                usual.retainedMessagesMax(),
+                usual.retainedBytesMax(),
+                usual.waitingMax(),
+                usual.reattachMillis(),
+                usual.ownQueues(),
+                1 << 20,
+                new SessionLimits(
+                        Long.MAX_VALUE, 0, 65_535, false, () -> offlineMax, 1, Long.MAX_VALUE));
     }
 
     private ShardRouter shardRouter() {

@@ -5,7 +5,10 @@ import io.carillon.cluster.replication.raft.group.RaftSettings;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.session.QueueLimits;
+import io.carillon.shard.api.InternalQueues;
+import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
+import java.util.Map;
 
 /** The settings of nodes: as shipped where time allows, faster where seeds would take too long. */
 final class NodeSettings {
@@ -24,7 +27,20 @@ final class NodeSettings {
 
     static ShardSettings shards() {
         QueueLimits queue = new QueueLimits(100_000, 1 << 24, false, 20);
-        return new ShardSettings(queue, true, 1_000, 10_000, 1 << 24, 100_000, REATTACH_MILLIS);
+        // Every offline session is evicted within a second, so faults meet both states.
+        SessionLimits sessions =
+                new SessionLimits(Long.MAX_VALUE, 0, 65_535, false, () -> 0, 1, Long.MAX_VALUE);
+        return new ShardSettings(
+                queue,
+                true,
+                1_000,
+                10_000,
+                1 << 24,
+                100_000,
+                REATTACH_MILLIS,
+                InternalQueues.of(Map.of()),
+                Long.MAX_VALUE,
+                sessions);
     }
 
     static ClientLimits clients(long connectMillis) {

@@ -73,7 +73,7 @@ public final class Explainer {
         routes.add(match, path);
         Steps steps = new Steps(node);
         publisher(asked, steps, path);
-        receiver(asked, match, steps, path);
+        receiver(asked, steps, path);
         return path.addAllSteps(steps.all()).build();
     }
 
@@ -110,8 +110,7 @@ public final class Explainer {
         recent(id, asked.topic(), state.decisions(), path);
     }
 
-    private void receiver(
-            ExplainedMessage asked, Match match, Steps steps, MessagePath.Builder path)
+    private void receiver(ExplainedMessage asked, Steps steps, MessagePath.Builder path)
             throws Refused {
         String id = asked.clientId();
         ConnectionState connection = Await.answer(connections.state(id, asked.packet()));
@@ -126,7 +125,9 @@ public final class Explainer {
             session = connection.session();
         }
         if (session != null) {
-            boolean matches = new SessionWalk(asked, session, steps).walk(match);
+            // Matched only now, since an evicted session was just loaded.
+            boolean matches =
+                    new SessionWalk(asked, session, steps).walk(trie.match(asked.topic()));
             path.setSession(
                     SessionHere.newBuilder()
                             .setDurable(durable)

@@ -20,7 +20,8 @@ public record MessageHandlers(
     public void register(Handlers handlers) {
         LedShards led = new LedShards(shards);
         handlers.on(
-                FindSubscriptions.class, new SubscriptionSearch(node, trie.directory(), led)::find);
+                FindSubscriptions.class,
+                new SubscriptionSearch(node, trie.directory(), shards, led)::find);
         handlers.on(ListRetainedRequest.class, new RetainedPages(shards, led)::read);
         handlers.on(ReadRetained.class, new RetainedSlices(shards, receipts)::read);
         handlers.on(

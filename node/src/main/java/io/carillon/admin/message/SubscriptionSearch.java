@@ -1,6 +1,7 @@
 package io.carillon.admin.message;
 
 import io.carillon.admin.reply.AdminViews;
+import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.LedShards;
 import io.carillon.api.Glob;
 import io.carillon.api.PageOf;
@@ -10,11 +11,17 @@ import io.carillon.api.between.FindSubscriptions;
 import io.carillon.api.between.Subscriptions;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.shard.Shards;
+import io.carillon.shard.api.SessionInfo;
+import io.carillon.shard.evict.EvictedStore.Subscribed;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.SubscriptionIndex;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Finds subscriptions of those who get their messages from this node. Blocks no loop. */
 final class SubscriptionSearch {
@@ -39,9 +46,11 @@ final class SubscriptionSearch {
 
     private final String node;
     private final SubscriptionIndex directory;
+    private final Shards shards;
     private final LedShards led;
 
-    SubscriptionSearch(String node, SubscriptionIndex directory, LedShards led) {
+    SubscriptionSearch(String node, SubscriptionIndex directory, Shards shards, LedShards led) {
+        this.shards = shards;
         this.node = node;
         this.directory = directory;
         this.led = led;
@@ -52,24 +61,66 @@ final class SubscriptionSearch {
         PageOf<Found> page = new PageOf<>(Found.ORDER, wanted.getPageSize());
         Glob filters = new Glob(wanted.getFilter());
         Glob clients = new Glob(wanted.getClientId());
-        forEach(
-                wanted,
-                filters,
-                (subscriber, subscription) -> {
-                    Found found = new Found(subscriber.clientId(), subscription);
+        BiConsumer<String, Subscription> each =
+                (clientId, subscription) -> {
+                    Found found = new Found(clientId, subscription);
                     if (clients.test(found.clientId())
                             && filters.test(found.filter())
                             && found.isBehind(wanted.getAfterFilter(), wanted.getAfterClientId())) {
                         page.add(found);
                     }
-                });
+                };
+        forEach(wanted, filters, (subscriber, one) -> each.accept(subscriber.clientId(), one));
+        if (shards.metrics().subscriptionsEvicted.get() > 0) {
+            for (int shard : led.now()) {
+                forEachEvicted(shard, wanted, each);
+            }
+        }
         Subscriptions.Builder answer =
                 Subscriptions.newBuilder().setCoverage(led.coverage(led.now()));
-        for (Found each : page.things(Found::bytes, AdminViews.PAGE_BYTES)) {
+        for (Found one : page.things(Found::bytes, AdminViews.PAGE_BYTES)) {
             answer.addSubscriptions(
-                    AdminViews.subscription(each.clientId(), each.subscription(), node));
+                    AdminViews.subscription(one.clientId(), one.subscription(), node));
         }
         return answer.setMore(page.hasMore()).build();
+    }
+
+    private void forEachEvicted(
+            int shard, FindSubscriptions wanted, BiConsumer<String, Subscription> each)
+            throws Refused {
+        if (!wanted.getTopic().isEmpty()) {
+            Topic topic = Topics.topic(wanted.getTopic());
+            for (String filter :
+                    Await.answer(shards.admin(shard, leader -> leader.evictedFilters(topic)))) {
+                readIndex(shard, filter, each);
+            }
+        } else if (!new Glob(wanted.getClientId()).isExact()) {
+            readIndex(
+                    shard,
+                    new Glob(wanted.getFilter()).isExact() ? wanted.getFilter() : null,
+                    each);
+        } else if (shard == shards.number(wanted.getClientId())) {
+            List<String> client = List.of(wanted.getClientId());
+            for (SessionInfo info :
+                    Await.answer(
+                            shards.admin(shard, leader -> leader.describe(client, _ -> true)))) {
+                info.subscriptions().forEach(one -> each.accept(info.clientId(), one));
+            }
+        }
+    }
+
+    private void readIndex(
+            int shard, @Nullable String filter, BiConsumer<String, Subscription> each)
+            throws Refused {
+        List<Subscribed> page = List.of();
+        do {
+            Subscribed after = page.isEmpty() ? null : page.getLast();
+            page =
+                    Await.answer(
+                            shards.admin(
+                                    shard, leader -> leader.evictedSubscriptions(filter, after)));
+            page.forEach(entry -> each.accept(entry.clientId(), entry.subscription()));
+        } while (!page.isEmpty());
     }
 
     private void forEach(

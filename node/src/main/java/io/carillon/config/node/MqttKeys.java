@@ -291,6 +291,13 @@ public final class MqttKeys {
                     "off",
                     "Approximate size limit for the durable sessions of one user");
 
+    public static final Key<Integer> SESSIONS_OFFLINE_IN_MEMORY =
+            KEYS.of(
+                    "mqtt.sessions.offlineInMemory",
+                    Types.integer(0, 1_000_000_000),
+                    "8192",
+                    "Offline sessions kept in the heap, over all shards; older ones are evicted to disk");
+
     public static final Key<Long> OUTBOUND_MAX_BYTES =
             KEYS.of(
                     "mqtt.outbound.maxBytes",

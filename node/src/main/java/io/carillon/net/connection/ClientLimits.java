@@ -73,12 +73,6 @@ public record ClientLimits(
                     null);
 
     public ClientLimits {
-        queue =
-                new QueueLimits(
-                        queue.messagesMax(),
-                        Math.min(queue.bytesMax(), (long) outboundBytesMax * QUEUE_OUTBOUNDS_MAX),
-                        queue.dropOldest(),
-                        queue.inflightMax(),
-                        queue.fastInflightMax());
+        queue = queue.cappedAt((long) outboundBytesMax * QUEUE_OUTBOUNDS_MAX);
     }
 }

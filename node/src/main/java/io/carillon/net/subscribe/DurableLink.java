@@ -62,7 +62,7 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         this.quota = quota;
         this.permission = new ReceivePermission(broker.access(), client.identity());
         this.poison = new PoisonWatch(connection, broker, client);
-        QueueLimits limits = broker.limits().queue();
+        QueueLimits limits = broker.limits().queue().of(client.principal());
         this.unansweredBytesMax = limits.bytesMax();
         this.replay =
                 owner.leadersChange()

@@ -67,7 +67,10 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         this.poison = new PoisonWatch(connection, broker, client);
         this.session =
                 new TransientSession(
-                        receiveMaximum, keepAliveSeconds, broker.limits().queue(), this);
+                        receiveMaximum,
+                        keepAliveSeconds,
+                        broker.limits().queue().of(client.principal()),
+                        this);
     }
 
     PoisonWatch poison() {
@@ -274,7 +277,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return new SessionState(
                 this,
                 session.subscriptions(),
-                broker.limits().queue(),
+                broker.limits().queue().of(Client.principal(identity)),
                 new QueueSize(session.waiting(), session.waitingBytes(), session.inFlight()),
                 isMemoryFull() || session.isFullFor(like.bytes()),
                 session.isWindowFull(),

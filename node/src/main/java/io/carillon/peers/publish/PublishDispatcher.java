@@ -8,6 +8,7 @@ import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.PeerMessage.AllStored;
 import io.carillon.peers.PeerMessage.Stored;
@@ -189,7 +190,7 @@ public final class PublishDispatcher implements ShardDelivery {
         }
         PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
         for (LoopTargets each : match) {
-            DeliveryStream stream = matchStream(each, match);
+            DeliveryStream stream = matchStream(publication, each, match);
             if (stream != null) {
                 submit(publication, stream, MATCHING, shareOf(parts));
             }
@@ -228,7 +229,7 @@ public final class PublishDispatcher implements ShardDelivery {
             return false;
         }
         for (LoopTargets each : match) {
-            DeliveryStream stream = matchStream(each, match);
+            DeliveryStream stream = matchStream(publication, each, match);
             if (stream != null && stream.rejects(whole.failsFast())) {
                 return true;
             }
@@ -281,8 +282,13 @@ public final class PublishDispatcher implements ShardDelivery {
         return CompletableFuture.supplyAsync(() -> DropHistory.newestFirst(lost.get(shard)), loop);
     }
 
-    /** Null if these subscribers get the message by another path. */
-    private @Nullable DeliveryStream matchStream(LoopTargets targets, LoopTargets[] match) {
+    /** Null if these subscribers get the message by another path, or want other partitions. */
+    private @Nullable DeliveryStream matchStream(
+            Publication publication, LoopTargets targets, LoopTargets[] match) {
+        Topic topic = publication.message().topic();
+        if (!targets.wants(topic)) {
+            return null;
+        }
         int deliveryLoop = targets.deliveryLoop();
         return switch (deliveryLoops.kind(deliveryLoop)) {
             case EVENT_LOOP -> null;
@@ -290,7 +296,7 @@ public final class PublishDispatcher implements ShardDelivery {
             case REMOTE_SHARD -> {
                 int shard = deliveryLoops.shardOf(deliveryLoop);
                 // During a leader change a shard is matched as both local and remote.
-                yield hasLoop(match, deliveryLoops.shardLoop(shard)) ? null : toShard(shard);
+                yield hasLoop(match, deliveryLoops.shardLoop(shard), topic) ? null : toShard(shard);
             }
             case PEER -> sender.streams().toNode(nodeOf(targets.targets()));
         };
@@ -329,10 +335,10 @@ public final class PublishDispatcher implements ShardDelivery {
         sender.gone(node);
     }
 
-    private static boolean hasLoop(LoopTargets[] match, int deliveryLoop) {
+    private static boolean hasLoop(LoopTargets[] match, int deliveryLoop, Topic topic) {
         for (LoopTargets each : match) {
             if (each.deliveryLoop() == deliveryLoop) {
-                return true;
+                return each.wants(topic);
             }
         }
         return false;

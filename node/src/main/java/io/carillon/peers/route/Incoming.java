@@ -7,10 +7,16 @@ import io.carillon.cluster.interest.WantsListener;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.Partitions;
 import io.carillon.topic.RemoteSubscribers;
+import io.carillon.topic.RouteSummary;
+import io.carillon.topic.SummaryPage;
 import io.carillon.topic.TopicTrie;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,11 +28,18 @@ import org.slf4j.LoggerFactory;
 final class Incoming implements WantsListener {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.route");
 
+    private final DeliveryLoops deliveryLoops;
     private final TopicTrie trie;
     private final RemoteShard[] shards;
     private final PeerNodes peers;
 
+    /** The routes that want only some partitions; each has a proxy of its own. */
+    private final Map<ShardRoute, RemoteShard> partitioned = new HashMap<>();
+
+    private record ShardRoute(int shard, String filter) {}
+
     Incoming(DeliveryLoops deliveryLoops, TopicTrie trie) {
+        this.deliveryLoops = deliveryLoops;
         this.trie = trie;
         this.shards = new RemoteShard[deliveryLoops.shards()];
         this.peers = new PeerNodes(deliveryLoops);
@@ -65,8 +78,38 @@ final class Incoming implements WantsListener {
         return more;
     }
 
+    private void route(RemoteShard whole, TopicFilter filter, Change change) {
+        ShardRoute key = new ShardRoute(whole.shard(), filter.text());
+        RemoteShard before = Objects.requireNonNullElse(partitioned.remove(key), whole);
+        if (change instanceof Change.Add add) {
+            Partitions wanted = PartitionAttributes.decode(add.attributes());
+            RemoteShard next =
+                    wanted.isAll() ? whole : new RemoteShard(deliveryLoops, whole.shard(), wanted);
+            if (!wanted.isAll()) {
+                partitioned.put(key, next);
+            }
+            trie.route(next, filter); // first, so that no match sees a gap
+            if (next.equals(before)) {
+                return;
+            }
+        }
+        trie.unroute(before, filter);
+    }
+
     private int apply(RemoteSubscribers remote, Change change) {
+        if (remote instanceof RemoteShard shard && SummaryPage.isPage(change.string())) {
+            trie.summarize(
+                    deliveryLoops.shardLoop(shard.shard()),
+                    change.string(),
+                    RouteSummary.Origin.PEER,
+                    change instanceof Change.Add);
+            return 0;
+        }
         TopicFilter filter = TopicFilter.of(change.string());
+        if (remote instanceof RemoteShard shard && !filter.isShared()) {
+            route(shard, filter, change);
+            return 0;
+        }
         return switch (change) {
             case Change.Add(_, Attributes attributes) -> {
                 MemberCount count = MemberCount.of(attributes);

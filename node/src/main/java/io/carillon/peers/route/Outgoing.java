@@ -5,6 +5,7 @@ import io.carillon.cluster.interest.Attributes;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.DeliveryLoops;
 import io.carillon.topic.FilterListener;
+import io.carillon.topic.Partitions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,19 @@ final class Outgoing implements FilterListener {
             Attributes count = new MemberCount(connected, total).toAttributes();
             mailbox.add(() -> announce(party, text, count));
         }
+    }
+
+    @Override
+    public void partitions(int party, TopicFilter filter, Partitions wanted) {
+        mailbox.add(() -> announce(party, filter.text(), PartitionAttributes.encode(wanted)));
+    }
+
+    @Override
+    public void summary(int party, String page, boolean present) {
+        mailbox.add(
+                present
+                        ? () -> announce(party, page, Attributes.NONE)
+                        : () -> withdraw(party, page));
     }
 
     private void announce(int party, String filter, Attributes attributes) {

@@ -1,5 +1,8 @@
 package io.carillon.shard.api;
 
+import io.carillon.record.SessionRow;
+import java.util.function.IntSupplier;
+
 /**
  * The limits on the memory of the durable sessions that a node leads, and the takeover policy.
  *
@@ -7,8 +10,39 @@ package io.carillon.shard.api;
  * @param userBytesMax those of one user; 0 is no limit
  * @param filterBytesMax a topic filter that a session did not have before
  * @param forAnyUser true if whoever logs in with a client id gets its session, whose ever it was
+ * @param offlineMax offline sessions that one shard keeps in the heap; depends on the feature level
+ * @param nodes the size of the cluster, whose nodes take over the sessions of a failed one
+ * @param heapBytesMax sessions after such a failover, and routes, together
  */
 public record SessionLimits(
-        long bytesMax, long userBytesMax, int filterBytesMax, boolean forAnyUser) {
+        long bytesMax,
+        long userBytesMax,
+        int filterBytesMax,
+        boolean forAnyUser,
+        IntSupplier offlineMax,
+        int nodes,
+        long heapBytesMax) {
     public static final SessionLimits NONE = new SessionLimits(Long.MAX_VALUE, 0, 65_535, false);
+
+    /** Without eviction and without a reserve. */
+    public SessionLimits(long bytesMax, long userBytesMax, int filterBytesMax, boolean forAnyUser) {
+        this(
+                bytesMax,
+                userBytesMax,
+                filterBytesMax,
+                forAnyUser,
+                () -> Integer.MAX_VALUE,
+                1,
+                Long.MAX_VALUE);
+    }
+
+    /** False if the session must stay in the heap whatever its filters are. */
+    public boolean isEvictable(SessionRow row) {
+        return row.durable()
+                && !row.live()
+                && !row.hasWill()
+                && row.expirySeconds() > 0
+                && !row.clientId().startsWith("$") // sinks, bridges and dead letters
+                && (userBytesMax == 0 || row.userName() == null);
+    }
 }

@@ -27,6 +27,13 @@ public final class ShardMetrics {
     /** Durable sessions, connected or not. */
     public final AtomicLong sessions = new AtomicLong();
 
+    /** The part of them that is only on disk. */
+    public final AtomicLong sessionsEvicted = new AtomicLong();
+
+    public final AtomicLong subscriptionsEvicted = new AtomicLong();
+    public final LongAdder sessionLoads = new LongAdder();
+    public final AtomicLong broadcastsPending = new AtomicLong();
+
     /** What these take of the memory, as they are counted for their limits. */
     public final AtomicLong sessionBytes = new AtomicLong();
 

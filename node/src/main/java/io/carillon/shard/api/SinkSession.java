@@ -1,6 +1,7 @@
 package io.carillon.shard.api;
 
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.topic.Partitions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +52,7 @@ public record SinkSession(
 
     /** The queue that has a topic's messages. Fixed for ever, since their order rests on it. */
     public int indexOf(Topic topic) {
-        int hash = topic.name().hashCode() * 0x9E3779B9;
-        return Math.floorMod(hash ^ hash >>> 16, parallel);
+        return Partitions.indexOf(topic, parallel);
     }
 
     /** False for the topics of other queues, and for the sink's own dead letters. */

@@ -2,6 +2,7 @@ package io.carillon.shard.lifecycle;
 
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.record.EvictedRow;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
 import io.carillon.session.DurableSession;
@@ -59,7 +60,7 @@ public final class Attachments {
      */
     public void attach(AttachRequest request) {
         barrier.asks(request.clientId(), request.caller());
-        Client client = shard.clients().get(request.clientId());
+        Client client = sessions.find(request.clientId());
         if (client != null && isAnothers(client, request.principal())) {
             shard.metrics().refused.increment();
             request.channel()
@@ -139,10 +140,12 @@ public final class Attachments {
      */
     public boolean isKnown(AttachRequest request) {
         Client client = shard.clients().get(request.clientId());
-        SessionRow row = client == null ? null : client.row();
-        return client != null
-                && client.session != null
-                && (row == null || !row.isOf(request.caller()));
+        if (client == null) {
+            EvictedRow evicted = sessions.evicted().store().get(request.clientId());
+            return evicted != null && !evicted.session().isOf(request.caller());
+        }
+        SessionRow row = client.row();
+        return client.session != null && (row == null || !row.isOf(request.caller()));
     }
 
     /** On a node alone a will can be due without a word in the store: there is but one opinion. */
@@ -298,7 +301,7 @@ public final class Attachments {
 
     /** A connection that another leader attached: adopted if nothing newer is known. */
     public void reattach(ReattachRequest request) {
-        Client known = shard.clients().get(request.clientId());
+        Client known = sessions.find(request.clientId());
         SessionRow row = known == null ? null : known.row();
         boolean current =
                 row != null

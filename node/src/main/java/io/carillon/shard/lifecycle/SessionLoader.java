@@ -16,14 +16,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Loads the stored sessions of a shard in slices when a leadership begins. Opens no queue. */
+/**
+ * Loads the sessions of a shard that are not evicted, in slices when a leadership begins. Opens no
+ * queue.
+ */
 public final class SessionLoader {
     // Clients wait for the load, so it gets most of a busy loop's time.
     private static final int SLICE_PAGES = 8;
     private static final long SLICE_MILLIS = 100;
+    private static final int SCANNED_EVICTED_MAX = 1_000;
 
     private final ShardContext shard;
     private final Sessions sessions;
+    private final StateReader state;
 
     /** Each reads one page, and returns true if it has more. */
     private final Deque<BooleanSupplier> phases = new ArrayDeque<>();
@@ -37,11 +42,12 @@ public final class SessionLoader {
     public SessionLoader(ShardContext shard, Sessions sessions) {
         this.shard = shard;
         this.sessions = sessions;
-        StateReader state = new StateReader(shard.number(), shard.store());
+        this.state = new StateReader(shard.number(), shard.store());
         sessions.numberFrom(state.nextSession());
+        phases.add(sessions.evicted()::loadSlice);
         phases.add(() -> state.sessions(this::restoreRow));
-        phases.add(() -> state.subscriptions(this::restoreSubscription));
-        phases.add(() -> state.exchanges(this::restoreTo));
+        phases.add(() -> !isSparse() && state.subscriptions(this::restoreSubscription));
+        phases.add(() -> !isSparse() && state.exchanges(this::restoreTo));
     }
 
     /** Loads the next pages; returns true if more are left. */
@@ -71,11 +77,23 @@ public final class SessionLoader {
         return rows;
     }
 
+    /**
+     * True if a scan would mostly read rows of evicted sessions; each session seeks its own then.
+     */
+    private boolean isSparse() {
+        return sessions.evicted().store().totals().sessions() > SCANNED_EVICTED_MAX;
+    }
+
     private void restoreRow(SessionRow row) {
         newestAttachment = Math.max(newestAttachment, row.attachment());
         if (row.durable() && !row.isOver(shard.clock()::hasPassed)) {
             Client client = client(row);
-            sessions.restore(client, row);
+            DurableSession session = sessions.restored(row);
+            if (isSparse()) {
+                state.subscriptions(session);
+                state.exchanges(session);
+            }
+            sessions.restore(client, session);
             loaded.put(row.session(), client);
         } else if (!row.durable() && row.live() && shard.settings().isClustered()) {
             restoreWill(row);

@@ -9,6 +9,7 @@ import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
@@ -29,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The life of the sessions of a shard: saved, disconnected, their wills published, ended. */
-public final class Sessions {
+public final class Sessions implements EvictedSessions.Host {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     /** A deadline that has come, but not for sure, is looked at again after this. */
@@ -45,6 +46,7 @@ public final class Sessions {
     private final Wills wills;
     private final ReplacedWills replacedWills;
     private final SessionCleanup cleanup;
+    private final EvictedSessions evicted;
     private final Deadlines deadlines = new Deadlines();
     private final Set<Client> sinks = new LinkedHashSet<>();
 
@@ -64,12 +66,51 @@ public final class Sessions {
         this.wills = new Wills(shard);
         this.replacedWills = new ReplacedWills(shard, wills);
         this.cleanup = new SessionCleanup(shard);
+        this.evicted = new EvictedSessions(shard, this);
         this.skippedMillis = shard.clock().skippedMillis();
     }
 
     /** Durable sessions, their clients connected or not. */
-    public int count() {
-        return count;
+    public long count() {
+        return count + evicted.store().totals().sessions();
+    }
+
+    public EvictedSessions evicted() {
+        return evicted;
+    }
+
+    /** The client, loaded first if its session is evicted; null if it is unknown. */
+    public @Nullable Client find(String clientId) {
+        Client client = shard.clients().get(clientId);
+        return client != null ? client : evicted.load(clientId);
+    }
+
+    @Override
+    public Client adopt(DurableSession session) {
+        SessionRow row = session.row();
+        Client client = shard.clients().computeIfAbsent(row.clientId(), Client::new);
+        client.principal = row.principal();
+        client.attachment = row.attachment();
+        restore(client, session);
+        return client;
+    }
+
+    @Override
+    public void release(Client client) {
+        unload(client);
+        client.requireSubscriber().evict();
+        shard.queues().forget(client.requireSubscriber().session().row().session());
+        shard.clients().remove(client.id);
+        deadlines.set(client.id, Long.MAX_VALUE);
+        client.session = null;
+        count--;
+    }
+
+    @Override
+    public boolean isClockSteady() {
+        return !followingClock
+                && shard.clock().skippedMillis() == skippedMillis
+                && shard.now() - shard.clock().earliestMillis() < SKIPPED_MILLIS_MIN;
     }
 
     /** The clients whose sessions are queues of sinks. */
@@ -156,6 +197,7 @@ public final class Sessions {
         session.save(session.row().withExpirySeconds(expirySeconds), false, effects(client));
         shard.sessionQuota().count(client);
         deadlines.set(client.id, deadline(session.row()));
+        evicted.evictor().offline(client);
     }
 
     /** New sessions are numbered from there on. */
@@ -165,10 +207,18 @@ public final class Sessions {
 
     /** Gives a client its stored session. */
     void restore(Client client, SessionRow row) {
-        host(client, restored(row));
+        restore(client, restored(row));
+    }
+
+    void restore(Client client, DurableSession session) {
+        host(client, session);
+        for (Subscription subscription : session.subscriptions().values()) {
+            shard.trie().subscribe(client.requireSubscriber(), subscription);
+        }
         shard.sessionQuota().count(client);
-        if (!row.live()) {
-            deadlines.set(client.id, deadline(row));
+        if (!session.row().live()) {
+            deadlines.set(client.id, deadline(session.row()));
+            evicted.evictor().offline(client);
         }
     }
 
@@ -180,6 +230,7 @@ public final class Sessions {
             if (due != null) {
                 wills.publish(due);
             }
+            evicted.evictor().ended(row.session());
             cleanup.clear(session);
         } else if (row.replaced() && shard.settings().isClustered()) {
             replacedWills.await(row);
@@ -237,8 +288,10 @@ public final class Sessions {
             session = DurableSession.opened(row, shard.queues(), shard.settings().queue(client.id));
             host(client, session);
         }
+        applyLimits(client, session);
         session.save(row, before == null, effects(client));
         session.replace(StoredWills.connected(row));
+        evicted.evictor().exclude(client);
         shard.sessionQuota().count(client);
         deadlines.set(client.id, Long.MAX_VALUE);
     }
@@ -256,6 +309,7 @@ public final class Sessions {
         DurableSession session = client.session;
         if (session != null) {
             own(client, principal);
+            applyLimits(client, session);
             SessionRow row = StoredWills.read(shard, session.row()).ownedBy(principal);
             session.save(row, false, effects(client));
             leaveWillToStore(client);
@@ -326,6 +380,7 @@ public final class Sessions {
         if (!tendsMore) {
             tendDue();
         }
+        evicted.tick();
     }
 
     /** Handles one slice of the due deadlines, and the next once that is durable. */
@@ -341,7 +396,10 @@ public final class Sessions {
             }
             String id = deadlines.poll(now);
             if (id == null) {
-                return;
+                if (!evicted.loadExpired()) {
+                    return;
+                }
+                break;
             }
             Client client = shard.clients().get(id);
             if (client != null && !client.isConnected()) {
@@ -373,6 +431,9 @@ public final class Sessions {
         long by = shard.clock().skippedMillis() - skippedMillis;
         if (by == 0 || followingClock || !shard.journal().takesMore()) {
             return;
+        }
+        if (by >= SKIPPED_MILLIS_MIN) {
+            evicted.store().shiftClock(by);
         }
         skippedMillis += by;
         if (by < SKIPPED_MILLIS_MIN) {
@@ -439,6 +500,9 @@ public final class Sessions {
             long next = deadline(left);
             deadlines.set(client.id, next <= now ? now + AGAIN_MILLIS : next);
         }
+        if (client.session != null) {
+            evicted.evictor().offline(client);
+        }
     }
 
     /** True if the client's session has come to its end, though nobody has ended it yet. */
@@ -460,6 +524,8 @@ public final class Sessions {
                 shard.trie().unsubscribe(client.requireSubscriber(), subscription.filter());
             }
             session.end();
+            evicted.evictor().exclude(client);
+            evicted.evictor().ended(session.row().session());
             count--;
             shard.metrics().sessions.decrementAndGet();
             shard.sessionQuota().count(client);
@@ -547,8 +613,13 @@ public final class Sessions {
         return due;
     }
 
-    private DurableSession restored(SessionRow row) {
-        return DurableSession.restored(row, shard.queues(), shard.settings().queue(row.clientId()));
+    private void applyLimits(Client client, DurableSession session) {
+        session.outbox().setLimits(shard.settings().queue(client.id).of(client.principal));
+    }
+
+    DurableSession restored(SessionRow row) {
+        return DurableSession.restored(
+                row, shard.queues(), shard.settings().queue(row.clientId()).of(row.principal()));
     }
 
     private void host(Client client, DurableSession session) {

@@ -10,17 +10,20 @@ import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.Journal;
+import io.carillon.topic.Match;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Puts publications into the queues of durable sessions: one record for all of a turn. */
@@ -29,6 +32,7 @@ public final class QueueWriter {
     private final SendScheduler scheduler;
     private final DeduplicationTable deduplication;
     private final SinkRefusals sinkRefusals;
+    private final EvictedSessions evicted;
 
     /** What waits for the newest record, if anything that was queued does. */
     private @Nullable Waiting waiting;
@@ -36,7 +40,11 @@ public final class QueueWriter {
     private int publicationsWaiting;
 
     public QueueWriter(
-            ShardContext shard, SendScheduler scheduler, DeduplicationTable deduplication) {
+            ShardContext shard,
+            SendScheduler scheduler,
+            DeduplicationTable deduplication,
+            EvictedSessions evicted) {
+        this.evicted = evicted;
         this.shard = shard;
         this.scheduler = scheduler;
         this.deduplication = deduplication;
@@ -100,6 +108,22 @@ public final class QueueWriter {
             done(receipt, shard.journal().failure());
             return;
         }
+        if (evicted.areAmong(targets)) {
+            Set<String> broadcast = evicted.loadSubscribers(publication);
+            Match loaded = shard.trie().matchLoaded(publication.message().topic());
+            write(publication, loaded.targets(shard.deliveryLoop()), broadcast, receipt);
+        } else {
+            write(publication, targets, Set.of(), receipt);
+        }
+    }
+
+    /** Writes the entries, and a broadcast for the evicted sessions with these filters, if any. */
+    private void write(
+            Publication publication,
+            Targets targets,
+            Set<String> broadcast,
+            @Nullable Receipt receipt) {
+        PublishSequence sequence = publication.sequence();
         boolean atOnce = sequence != null && shard.settings().queue().dropOldest();
         shard.queues().begin(publication.message(), targets.size() > 1, atOnce);
         Placing placing = new Placing(publication, targets.size(), receipt);
@@ -113,8 +137,11 @@ public final class QueueWriter {
                 }
             }
         }
+        if (!broadcast.isEmpty()) {
+            placing.broadcast(broadcast);
+        }
         if (sequence != null && placing.needsRecord()) {
-            shard.queues().add(deduplication.takes(sequence, sharedFilter(member)));
+            shard.queues().add(deduplication.takes(sequence, sharedFilter(sharedMember(targets))));
         }
         placing.finish();
     }
@@ -166,6 +193,7 @@ public final class QueueWriter {
         private final List<Placed> placed;
         private @Nullable Receipt receipt;
         private ReasonCode outcome = ReasonCode.SUCCESS;
+        private boolean broadcast;
 
         Placing(Publication publication, int receivers, @Nullable Receipt receipt) {
             this.publication = publication;
@@ -175,8 +203,14 @@ public final class QueueWriter {
 
         /** True if it was queued, or a sink's refusal of it is stored. */
         boolean needsRecord() {
-            return !placed.isEmpty()
+            return broadcast
+                    || !placed.isEmpty()
                     || (outcome == Receipt.SINK_FULL && publication.sequence() != null);
+        }
+
+        void broadcast(Set<String> filters) {
+            receipt = evicted.broadcast(publication, filters, receipt);
+            broadcast = true;
         }
 
         void finish() {
@@ -339,7 +373,8 @@ public final class QueueWriter {
     private void refused(Publication publication, Targets targets) {
         targets.forEach(
                 target -> {
-                    if (target.subscriber() instanceof DurableSubscriber subscriber) {
+                    if (target.subscriber() instanceof DurableSubscriber subscriber
+                            && !subscriber.isEvicted()) {
                         QoS qos = publication.qos().min(target.qos());
                         drop(subscriber.client(), publication, qos, DropRecord.Reason.NOT_STORED);
                     }
@@ -375,9 +410,10 @@ public final class QueueWriter {
     /** True if these were found before this node led the shard anew: all of them, then. */
     private static boolean areOfFormerLeadership(Targets targets) {
         for (Target[] chunk : targets.chunks()) {
-            if (chunk.length > 0) {
-                return chunk[0].subscriber() instanceof DurableSubscriber subscriber
-                        && subscriber.hasLeft();
+            for (Target target : chunk) {
+                if (target.subscriber() instanceof DurableSubscriber subscriber) {
+                    return subscriber.hasLeft();
+                }
             }
         }
         return false;
@@ -390,7 +426,7 @@ public final class QueueWriter {
 
     private static boolean isGone(Target member) {
         return member.subscriber() instanceof DurableSubscriber subscriber
-                && subscriber.session().ended();
+                && (subscriber.session().ended() || subscriber.isEvicted());
     }
 
     /**

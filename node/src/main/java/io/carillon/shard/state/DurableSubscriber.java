@@ -2,6 +2,7 @@ package io.carillon.shard.state;
 
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.SinkSession;
+import io.carillon.topic.Partitions;
 import io.carillon.topic.Subscriber;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,10 @@ public final class DurableSubscriber implements Subscriber {
     private final Client client;
     private final DurableSession session;
     private final @Nullable SinkQueue sink;
+    private final Partitions partitions;
     private volatile boolean online;
     private boolean left;
+    private boolean evicted;
 
     public DurableSubscriber(ShardContext shard, Client client, DurableSession session) {
         this.deliveryLoop = shard.deliveryLoop();
@@ -20,6 +23,10 @@ public final class DurableSubscriber implements Subscriber {
         this.session = session;
         SinkSession stored = SinkStates.read(shard, client.id, session.row().principal());
         this.sink = stored == null ? null : new SinkQueue(stored);
+        this.partitions =
+                sink == null
+                        ? Partitions.ALL
+                        : Partitions.one(sink.session.index(), sink.session.parallel());
     }
 
     /** Null unless the session is a sink's; to be touched on its shard's loop only. */
@@ -46,14 +53,28 @@ public final class DurableSubscriber implements Subscriber {
         left = true;
     }
 
+    /** The session has left the heap; it gets a new subscriber when it is loaded. */
+    public void evict() {
+        evicted = true;
+    }
+
+    public boolean isEvicted() {
+        return evicted;
+    }
+
     /** True after {@link #leave}: a later leadership knows the session by another subscriber. */
     public boolean hasLeft() {
-        return left;
+        return left && !evicted;
     }
 
     @Override
     public int deliveryLoop() {
         return deliveryLoop;
+    }
+
+    @Override
+    public Partitions partitions() {
+        return partitions;
     }
 
     @Override

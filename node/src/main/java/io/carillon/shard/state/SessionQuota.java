@@ -4,6 +4,7 @@ import io.carillon.shard.api.SessionLimits;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class SessionQuota {
     private final SessionLimits limits;
     private final AtomicLong total;
+    private final LongSupplier routeBytes;
     private final Map<String, Long> users = new ConcurrentHashMap<>();
 
     /**
@@ -21,14 +23,18 @@ public final class SessionQuota {
      *
      * @param total what metrics show
      */
-    public SessionQuota(SessionLimits limits, AtomicLong total) {
+    public SessionQuota(SessionLimits limits, AtomicLong total, LongSupplier routeBytes) {
+        this.routeBytes = routeBytes;
         this.limits = limits;
         this.total = total;
     }
 
     /** The key of the limit that so many more bytes of a user exceed; null if there is room. */
     public @Nullable String exceededBy(long more, @Nullable String user) {
-        if (total.get() + more > limits.bytesMax()) {
+        long own = total.get() + more;
+        long failover = limits.nodes() > 1 ? own / (limits.nodes() - 1) : 0;
+        if (own > limits.bytesMax()
+                || own + failover + routeBytes.getAsLong() > limits.heapBytesMax()) {
             return "mqtt.sessions.maxBytes";
         }
         boolean isFull =

@@ -65,6 +65,19 @@ final class Blocks {
         return references > 0 ? taken : List.of();
     }
 
+    /** True if the block is certainly still stored. */
+    boolean isLive(long block) {
+        return counts.containsKey(block);
+    }
+
+    /** More chunks refer to a stored block. */
+    void retain(long block, int references) {
+        Integer known = counts.get(block);
+        int count = (known == null ? readCount(block) : known) + references;
+        counts.put(block, count);
+        changed.put(block, count);
+    }
+
     /** A chunk that refers to the block is gone. The block's own record is written by now. */
     void release(long block) {
         Integer known = counts.get(block);

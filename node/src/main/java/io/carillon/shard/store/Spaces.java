@@ -49,7 +49,9 @@ public final class Spaces {
 
     /** Whether nobody has left anything to keep: no session, no will and no retained message. */
     public static boolean isEmpty(StoreView store) {
-        return !hasRows(store, SESSIONS) && !hasRows(store, RetainedMessages.SPACE);
+        return !hasRows(store, SESSIONS)
+                && !EvictedKeys.anySession(store)
+                && !hasRows(store, RetainedMessages.SPACE);
     }
 
     /** Deletes all state; no shard may be open. */

@@ -74,6 +74,29 @@ public final class StateReader {
                         each.accept(session -> restore(session, key, value), Keys.numberOf(key)));
     }
 
+    /** Reads the subscriptions of one session. */
+    public void subscriptions(DurableSession session) {
+        rowsOf(
+                session,
+                Spaces.SUBSCRIPTIONS,
+                (key, value) ->
+                        session.restore(Rows.decodeSubscription(Keys.filterOf(key), value)));
+    }
+
+    /** Reads the inbound QoS 2 state of one session. */
+    public void exchanges(DurableSession session) {
+        rowsOf(session, Spaces.INBOUND, (key, value) -> restore(session, key, value));
+    }
+
+    private void rowsOf(DurableSession session, Space space, BiConsumer<byte[], byte[]> each) {
+        long number = session.row().session();
+        try (Cursor cursor = store.cursor(space, Keys.of(number), Keys.of(number + 1))) {
+            for (boolean more = cursor.seek(Keys.of(number)); more; more = cursor.next()) {
+                each.accept(cursor.key(), cursor.value());
+            }
+        }
+    }
+
     private static void restore(DurableSession session, byte[] key, byte[] value) {
         int packetId = Keys.packetIdOf(key);
         int refusedId = Keys.refusedPacketIdOf(key);

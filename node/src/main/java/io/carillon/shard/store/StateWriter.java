@@ -66,6 +66,8 @@ public final class StateWriter {
             }
             case ShardRecord.MetadataChanged changed ->
                     changed.rows().forEach(row -> row.applyTo(batch, MetadataLayout.SPACE));
+
+            case ShardRecord.RowsChanged rows -> rows.changes().forEach(row -> row.apply(batch));
             case Combined combined -> combined.records().forEach(each -> apply(each, batch));
         }
     }

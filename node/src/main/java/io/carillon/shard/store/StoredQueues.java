@@ -49,6 +49,10 @@ public final class StoredQueues implements QueueStore {
     private @Nullable Message shared;
     private long sharedIn;
     private int sharedNumber;
+    private long sharedBlock;
+
+    /** The stored block that has the message at hand, or 0; see {@link #addInBlock}. */
+    private long reusedBlock;
 
     /** Records taken so far, and how many of them are readable. */
     private long taken;
@@ -88,6 +92,29 @@ public final class StoredQueues implements QueueStore {
         sharedIn = -1;
     }
 
+    /**
+     * Queues a message in a block of its own, so that later calls can share the stored copy.
+     *
+     * @param block what the last call for this message returned, or 0
+     * @param additions adds the entries
+     */
+    public long addInBlock(Message message, long block, Runnable additions) {
+        journal.seal();
+        begin(message, true, false);
+        reusedBlock = blocks.isLive(block) ? block : 0;
+        sharedBlock = reusedBlock;
+        try {
+            additions.run();
+        } finally {
+            try {
+                journal.seal();
+            } finally {
+                reusedBlock = 0;
+            }
+        }
+        return sharedBlock;
+    }
+
     /** Stores an entry whose message is a copy of its own. */
     public void addCopy(long session, Queued queued) {
         Message atHand = shared;
@@ -103,7 +130,11 @@ public final class StoredQueues implements QueueStore {
         if (message == null) {
             return 0;
         }
+        if (reusedBlock != 0) {
+            return 1;
+        }
         if (sharedIn != taken) {
+            sharedBlock = blocks.openNumber();
             sharedIn = taken;
             sharedNumber = blocks.add(message);
         }
@@ -305,7 +336,7 @@ public final class StoredQueues implements QueueStore {
         int references = 0;
         for (SessionQueue queue : changed) {
             queue.changed = false;
-            Chunk chunk = queue.take(blocks.openNumber());
+            Chunk chunk = queue.take(reusedBlock == 0 ? blocks.openNumber() : reusedBlock);
             if (chunk != null) {
                 chunks.add(chunk);
                 references += chunk.block() == 0 ? 0 : 1;
@@ -314,6 +345,10 @@ public final class StoredQueues implements QueueStore {
             if (advance != null) {
                 advances.add(advance);
             }
+        }
+        if (reusedBlock != 0) {
+            blocks.retain(reusedBlock, references);
+            references = 0;
         }
         long block = blocks.openNumber();
         QueuesChanged record =

@@ -7,8 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.Epoch;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.DeliveryLoops;
+import io.carillon.topic.Partitions;
+import io.carillon.topic.RouteSummary;
+import io.carillon.topic.Subscriber;
+import io.carillon.topic.SummaryPage;
 import io.carillon.topic.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +29,8 @@ import org.junit.jupiter.api.Test;
 
 /** Two or three nodes with their tries: what is subscribed to on one is matched on all. */
 class RoutesTest {
+    private static final int LOOP = TestNode.LANES.shardLoop(1);
+
     private final TestCluster cluster = new TestCluster(3);
     private final TestNode a = cluster.nodes.get(0);
     private final TestNode b = cluster.nodes.get(1);
@@ -60,6 +70,66 @@ class RoutesTest {
         cluster.settle();
         assertEquals(1, b.trie.routeCount());
         assertEquals(List.of(), a.receivers("other"));
+    }
+
+    @Test
+    void aSummaryPageRoutesOnEveryNodeAndSurvivesItsLeader() {
+        TestShard onA = shard(a);
+        lead(onA, a, 1);
+
+        String page =
+                SummaryPage.split(
+                                new TreeMap<>(
+                                        Map.of(
+                                                7L,
+                                                SummaryPage.fingerprints(
+                                                        List.of(subscription("dev/7/#"))))))
+                        .get(7L);
+        a.trie.summarize(LOOP, page, RouteSummary.Origin.LOCAL_LEADER, true);
+        cluster.settle();
+        a.shardLoop.execute(onA::follow);
+        cluster.settle();
+        a.trie.summarize(LOOP, page, RouteSummary.Origin.LOCAL_LEADER, false);
+        cluster.settle();
+        for (TestNode node : cluster.nodes) {
+            assertEquals(1, node.trie.match(Topic.of("dev/7/x")).targets(LOOP).size());
+            assertTrue(node.trie.match(Topic.of("dev/8/x")).isEmpty());
+            assertEquals(0, node.trie.routeCount());
+        }
+        lead(shard(b), b, 2);
+        cluster.nodes.forEach(node -> assertEquals(0, node.trie.routeBytes()));
+    }
+
+    @Test
+    void peersSendOnlyThePartitionsThatAShardWants() {
+        record Queue(int deliveryLoop, String clientId, boolean online, Partitions partitions)
+                implements Subscriber {}
+        lead(shard(a), a, 1);
+        Subscription all = subscription("t/#");
+        Queue first = new Queue(LOOP, "first", false, Partitions.one(0, 8));
+        Queue third = new Queue(LOOP, "third", false, Partitions.one(2, 8));
+        Queue client = new Queue(LOOP, "client", false, Partitions.ALL);
+        a.trie.subscribe(first, all);
+        a.trie.subscribe(third, all);
+        assertEquals(new Partitions(8, 0b101), wantedAt(b));
+        a.trie.subscribe(client, all);
+        assertEquals(Partitions.ALL, wantedAt(b));
+        a.trie.unsubscribe(client, all.filter());
+        a.trie.unsubscribe(first, all.filter());
+        assertEquals(new Partitions(8, 0b100), wantedAt(b));
+        a.trie.unsubscribe(third, all.filter());
+        cluster.settle();
+        assertEquals(0, b.trie.routeCount());
+    }
+
+    private Partitions wantedAt(TestNode node) {
+        cluster.settle();
+        return Partitions.of(node.trie.match(Topic.of("t/1")).deliveryLoops()[0].targets());
+    }
+
+    private static Subscription subscription(String filter) {
+        return new Subscription(
+                TopicFilter.of(filter), SubscriptionOptions.of(QoS.AT_LEAST_ONCE), 0);
     }
 
     @Test

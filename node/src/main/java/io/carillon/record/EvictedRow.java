@@ -1,0 +1,65 @@
+package io.carillon.record;
+
+import io.carillon.bytes.FieldReader;
+import io.carillon.bytes.FieldWriter;
+import io.carillon.storage.StorageException;
+
+/**
+ * An offline session that is not in the heap. Its subscriptions and queue keep their usual rows.
+ *
+ * @param answered whether its last connection received a CONNACK
+ * @param nextBroadcast its queue lacks the matching broadcasts from this number on
+ * @param messages the length of its queue
+ */
+public record EvictedRow(
+        SessionRow session, boolean answered, long nextBroadcast, long messages, long bytes) {
+    private static final int FORMAT = 1;
+
+    /** The same with its disconnect time, and so its expiry, moved. */
+    public EvictedRow shifted(long millis) {
+        return millis == 0
+                ? this
+                : new EvictedRow(
+                        session.detached(session.detachedAtMillis() + millis, session.sentSeq()),
+                        answered,
+                        nextBroadcast,
+                        messages,
+                        bytes);
+    }
+
+    public byte[] encode() {
+        return writer().putLong(session.session())
+                .putBytes(Rows.encode(session))
+                .putFlag(answered)
+                .putNumber(nextBroadcast)
+                .putNumber(messages)
+                .putNumber(bytes)
+                .toBytes();
+    }
+
+    public static EvictedRow decode(byte[] value) {
+        FieldReader in = reader(value);
+        return new EvictedRow(
+                Rows.decodeSession(in.getLong(), in.getBytes()),
+                in.getFlag(),
+                in.getNumber(),
+                in.getNumber(),
+                in.getNumber());
+    }
+
+    static FieldWriter writer() {
+        return new FieldWriter(96).putByte(FORMAT);
+    }
+
+    static FieldReader reader(byte[] value) {
+        FieldReader in =
+                new FieldReader(
+                        value,
+                        () ->
+                                new StorageException(
+                                        "a row of an evicted session is corrupt; keep the data directory and report this",
+                                        null));
+        in.getInt(FORMAT, FORMAT);
+        return in;
+    }
+}

@@ -1,0 +1,99 @@
+package io.carillon.shard.evict;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.record.BroadcastRow;
+import io.carillon.record.EvictedRow;
+import io.carillon.record.Queued;
+import io.carillon.session.DropRecord;
+import io.carillon.session.DurableSession;
+import io.carillon.session.QueueSize;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.StateReader;
+import io.carillon.topic.Target;
+import org.jspecify.annotations.Nullable;
+
+/** The queue of an evicted session, opened for one task. The session stays out of the trie. */
+final class EvictedQueue {
+    final DurableSession session;
+
+    private final ShardContext shard;
+    private final EvictedStore store;
+    private final Client client;
+    private final DurableSubscriber subscriber;
+    private EvictedRow row;
+
+    EvictedQueue(ShardContext shard, EvictedStore store, EvictedRow row) {
+        this.shard = shard;
+        this.store = store;
+        this.row = row;
+        this.client = new Client(row.session().clientId());
+        this.session =
+                DurableSession.restored(
+                        row.session(),
+                        shard.queues(),
+                        shard.settings().queue(client.id).of(row.session().principal()));
+        this.subscriber = new DurableSubscriber(shard, client, session);
+        new StateReader(shard.number(), shard.store()).subscriptions(session);
+    }
+
+    EvictedRow row() {
+        return row;
+    }
+
+    /** Null if the session already has the broadcast or does not get it. */
+    @Nullable Target target(BroadcastRow broadcast) {
+        Target target =
+                broadcast.number() < row.nextBroadcast()
+                        ? null
+                        : Target.of(
+                                subscriber, session.subscriptions().values(), broadcast.filters());
+        return target == null ? null : target.forPublisher(broadcast.publisherId());
+    }
+
+    /** Queues a broadcast. The session's progress goes into the same record, so it gets it once. */
+    void add(BroadcastRow broadcast, Target target) {
+        QoS qos = broadcast.qos().min(target.qos());
+        if (qos.acknowledged() || shard.settings().qos0WhileOffline()) {
+            offer(broadcast, target, qos);
+        } else {
+            shard.metrics().droppedOffline.increment();
+        }
+        QueueSize size = session.outbox().size();
+        EvictedRow before = row;
+        row =
+                new EvictedRow(
+                        row.session(),
+                        row.answered(),
+                        broadcast.number() + 1,
+                        size.messages(),
+                        size.bytes());
+        store.gather(before, row);
+    }
+
+    private void offer(BroadcastRow broadcast, Target target, QoS qos) {
+        Queued queued =
+                session.outbox()
+                        .offer(
+                                broadcast.message(),
+                                qos,
+                                broadcast.retain() && target.retainAsPublished(),
+                                target.identifiers(),
+                                null,
+                                new ClientEffects(shard, client));
+        if (queued == null) {
+            shard.metrics().queueFull.increment();
+            shard.decided(client, broadcast.message().topic(), qos, DropRecord.Reason.QUEUE_FULL);
+        } else {
+            shard.queues().add(row.session().session(), queued);
+            shard.metrics().queued.increment();
+        }
+    }
+
+    /** The journal must be flushed before the queue is opened again. */
+    void close() {
+        shard.queues().forget(row.session().session());
+    }
+}

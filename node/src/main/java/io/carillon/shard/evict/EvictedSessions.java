@@ -1,0 +1,241 @@
+package io.carillon.shard.evict;
+
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.record.BroadcastRow;
+import io.carillon.record.EvictedRow;
+import io.carillon.session.DurableSession;
+import io.carillon.session.QueueSize;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.SessionInfo;
+import io.carillon.shard.evict.EvictedStore.Subscribed;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.store.StateReader;
+import io.carillon.topic.Target;
+import io.carillon.topic.Targets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The evicted sessions of a shard: loads one when its client, a message or its expiry needs it. */
+public final class EvictedSessions {
+    /** A message for more evicted sessions becomes a broadcast, and loads none. */
+    private static final int LOADS_MAX = 64;
+
+    private static final int FILTERS_CACHED = 256;
+
+    private final ShardContext shard;
+    private final Host host;
+    private final EvictedStore store;
+    private final SummaryPages summary;
+    private final Broadcasts broadcasts;
+    private final FanOut fanOut;
+    private final Evictor evictor;
+
+    /** The first evicted subscribers of recent filters, so that a busy topic reads no index. */
+    private final LinkedHashMap<String, List<String>> subscribers =
+            new LinkedHashMap<>(16, 0.75f, true);
+
+    private boolean used;
+
+    /** Keeps the sessions that are in the heap. */
+    public interface Host {
+        /** Hosts a session that was read from the store, with its subscriptions. */
+        Client adopt(DurableSession session);
+
+        /** Removes a session from the heap. */
+        void release(Client client);
+
+        /** False while deadlines may have to follow a step of the clock. */
+        boolean isClockSteady();
+    }
+
+    public EvictedSessions(ShardContext shard, Host host) {
+        this.shard = shard;
+        this.host = host;
+        this.store = new EvictedStore(shard);
+        this.summary = new SummaryPages(shard, store);
+        this.broadcasts = new Broadcasts(shard, store);
+        this.fanOut = new FanOut(shard, store, broadcasts);
+        this.evictor = new Evictor(shard, summary, this::evict, host::isClockSteady);
+    }
+
+    public EvictedStore store() {
+        return store;
+    }
+
+    public Evictor evictor() {
+        return evictor;
+    }
+
+    /** Loads what a new leader needs; returns true if more is left. */
+    public boolean loadSlice() {
+        store.open();
+        used = !summary.isEmpty();
+        return summary.loadSlice() || broadcasts.loadSlice();
+    }
+
+    /** Leaves the trie and the metrics; returns true if more is left. */
+    public boolean unloadSlice() {
+        store.close();
+        broadcasts.unload();
+        return summary.unloadSlice();
+    }
+
+    /** Called about once a second. */
+    public void tick() {
+        fanOut.wake();
+        evictor.run();
+    }
+
+    /**
+     * Loads the next expired sessions, for the host to end them; returns true if there were any.
+     */
+    public boolean loadExpired() {
+        boolean loaded = false;
+        for (String clientId : store.expired(LOADS_MAX)) {
+            loaded |= load(clientId) != null;
+        }
+        return loaded;
+    }
+
+    /**
+     * Moves a session into the heap; returns null if it is not evicted.
+     *
+     * @throws ShardStopped if the log accepts nothing
+     */
+    public @Nullable Client load(String clientId) {
+        EvictedRow row = store.get(clientId);
+        if (row == null) {
+            return null;
+        }
+        shard.journal().requireRoom();
+        EvictedQueue queue = new EvictedQueue(shard, store, row);
+        DurableSession session = queue.session;
+        new StateReader(shard.number(), shard.store()).exchanges(session);
+        broadcasts.catchUp(List.of(queue));
+        store.remove(queue.row(), session.subscriptions().values());
+        if (session.outbox().isLoaded()) {
+            long last = session.outbox().nextSeq() - 1;
+            shard.journal().whenDurable(() -> session.outbox().committed(last));
+        }
+        session.subscriptions().keySet().forEach(subscribers::remove);
+        Client client = host.adopt(session);
+        client.answered = row.answered();
+        shard.metrics().sessionLoads.increment();
+        return client;
+    }
+
+    private void evict(List<Client> clients) {
+        store.add(clients);
+        used = true;
+        subscribers.clear();
+        clients.forEach(host::release);
+        shard.journal().flush();
+    }
+
+    /** True if a match has, or since it was made has gained, evicted subscribers. */
+    public boolean areAmong(Targets targets) {
+        if (!used) {
+            return false;
+        }
+        for (Target[] chunk : targets.chunks()) {
+            for (Target target : chunk) {
+                if (!(target.subscriber() instanceof DurableSubscriber durable)
+                        || durable.isEvicted()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Loads the evicted subscribers of a message if they are few.
+     *
+     * @return their filters, for {@link #broadcast}, if they are many; else none
+     * @throws ShardStopped if the log or the backlog of broadcasts is full
+     */
+    public Set<String> loadSubscribers(Publication publication) {
+        Set<String> filters = new TreeSet<>();
+        List<String> clientIds = new ArrayList<>();
+        for (String filter :
+                shard.trie()
+                        .summary()
+                        .filters(publication.message().topic(), shard.deliveryLoop())) {
+            if (clientIds.addAll(subscribersOf(filter))) {
+                filters.add(filter);
+            }
+        }
+        if (!publication.qos().acknowledged() && !shard.settings().qos0WhileOffline()) {
+            shard.metrics().droppedOffline.add(clientIds.size());
+            return Set.of();
+        }
+        if (clientIds.size()
+                <= Math.clamp(shard.settings().sessions().offlineMax().getAsInt(), 1, LOADS_MAX)) {
+            clientIds.forEach(this::load);
+            return Set.of();
+        }
+        if (broadcasts.isFull()) {
+            shard.metrics().refused.increment();
+            throw new ShardStopped("too many broadcasts are pending");
+        }
+        return filters;
+    }
+
+    private List<String> subscribersOf(String filter) {
+        if (subscribers.size() > FILTERS_CACHED) {
+            subscribers.pollFirstEntry();
+        }
+        return subscribers.computeIfAbsent(
+                filter,
+                _ ->
+                        store.subscriptions(filter, null, LOADS_MAX + 1).stream()
+                                .map(Subscribed::clientId)
+                                .toList());
+    }
+
+    /**
+     * Stores a message once for all evicted sessions with these filters; returns the receipt to
+     * use.
+     */
+    public @Nullable Receipt broadcast(
+            Publication publication, Set<String> filters, @Nullable Receipt receipt) {
+        boolean crowded = broadcasts.isCrowded();
+        broadcasts.add(publication, filters);
+        fanOut.wake();
+        return receipt != null && crowded ? broadcasts.delayed(receipt) : receipt;
+    }
+
+    /**
+     * Describes a session without loading it, pending broadcasts included; null if it is not
+     * evicted.
+     */
+    public @Nullable SessionInfo describe(String clientId, Predicate<Subscription> selected) {
+        EvictedRow row = store.get(clientId);
+        if (row == null) {
+            return null;
+        }
+        EvictedQueue queue = new EvictedQueue(shard, store, row);
+        List<BroadcastRow> due =
+                broadcasts.pending().stream().filter(each -> queue.target(each) != null).toList();
+        long bytes = due.stream().mapToLong(each -> each.message().bytes()).sum();
+        Collection<Subscription> all = queue.session.subscriptions().values();
+        return new SessionInfo(
+                shard.number(),
+                clientId,
+                row.session(),
+                false,
+                new QueueSize(row.messages() + due.size(), row.bytes() + bytes, 0),
+                all.stream().filter(selected).toList(),
+                all.size());
+    }
+}

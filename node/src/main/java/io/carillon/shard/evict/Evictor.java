@@ -1,0 +1,123 @@
+package io.carillon.shard.evict;
+
+import io.carillon.session.DurableSession;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.topic.FilterShape;
+import io.carillon.topic.RouteSummary;
+import io.carillon.topic.SummaryPage;
+import io.carillon.topic.SummaryPage.Fingerprint;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Evicts the sessions that have been offline longest, while a shard has too many in the heap. */
+public final class Evictor {
+    private static final int BATCH_MAX = 128;
+
+    private final ShardContext shard;
+    private final SummaryPages summary;
+    private final Consumer<List<Client>> eviction;
+    private final BooleanSupplier clockIsSteady;
+    private final LinkedHashSet<Client> offline = new LinkedHashSet<>();
+
+    /** Numbers of sessions that may still be in the summary. */
+    private final Deque<Long> ended = new ArrayDeque<>();
+
+    private boolean running;
+
+    Evictor(
+            ShardContext shard,
+            SummaryPages summary,
+            Consumer<List<Client>> eviction,
+            BooleanSupplier clockIsSteady) {
+        this.shard = shard;
+        this.summary = summary;
+        this.eviction = eviction;
+        this.clockIsSteady = clockIsSteady;
+    }
+
+    /** The session is offline and in the heap. */
+    public void offline(Client client) {
+        offline.addLast(client);
+    }
+
+    /** The client has connected, or its session has ended. */
+    public void exclude(Client client) {
+        offline.remove(client);
+    }
+
+    public void ended(long session) {
+        if (running || !summary.isEmpty()) {
+            ended.add(session);
+        }
+    }
+
+    /** Starts a batch if one is due; the next follows when it is done. */
+    void run() {
+        int excess = offline.size() - shard.settings().sessions().offlineMax().getAsInt();
+        if (running || (excess <= 0 && ended.isEmpty()) || !mayWrite()) {
+            return;
+        }
+        Map<Long, List<Fingerprint>> changes = new LinkedHashMap<>();
+        while (changes.size() < BATCH_MAX && !ended.isEmpty()) {
+            changes.put(ended.remove(), List.of());
+        }
+        List<Client> batch = new ArrayList<>();
+        Set<FilterShape> shapes = new HashSet<>(shard.trie().summary().shapes());
+        for (int i = 0; i < Math.min(excess, BATCH_MAX); i++) {
+            Client client = offline.removeFirst();
+            DurableSession session = client.requireSubscriber().session();
+            List<Fingerprint> filters =
+                    shard.settings().sessions().isEvictable(session.row())
+                            ? SummaryPage.fingerprints(session.subscriptions().values())
+                            : null;
+            if (filters != null && RouteSummary.admit(filters, shapes)) {
+                changes.put(session.row().session(), filters);
+                batch.add(client);
+            }
+        }
+        summary.update(changes, durable -> finish(batch, durable));
+        running = true;
+    }
+
+    private void finish(List<Client> batch, boolean summarized) {
+        running = false;
+        // A client that was connected meanwhile may have other filters than the summary.
+        batch.removeIf(
+                client ->
+                        client.session == null
+                                || client.session.row().live()
+                                || offline.contains(client));
+        offline.addAll(batch);
+        if (!summarized || !mayWrite()) {
+            return;
+        }
+        List<Client> idle = batch.stream().filter(Evictor::isIdle).toList();
+        if (!idle.isEmpty()) {
+            eviction.accept(idle);
+            idle.forEach(offline::remove);
+        }
+        if (idle.size() > BATCH_MAX / 2 || batch.isEmpty() || !ended.isEmpty()) {
+            run();
+        }
+    }
+
+    private boolean mayWrite() {
+        return shard.journal().takesMore()
+                && shard.diskSpace().mayGrow(shard.number())
+                && clockIsSteady.getAsBoolean();
+    }
+
+    private static boolean isIdle(Client client) {
+        return client.feed == null && !client.requireSubscriber().session().inbound().isRouting();
+    }
+}

@@ -1,0 +1,133 @@
+package io.carillon.shard.store;
+
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.record.BroadcastRow;
+import io.carillon.record.EvictedRow;
+import io.carillon.record.EvictedTotals;
+import io.carillon.record.Rows;
+import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord.RowChange;
+import io.carillon.storage.Cursor;
+import io.carillon.storage.StoreView;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * The rows of a shard's evicted sessions in {@link Spaces#COUNTERS}: shard, {@code e}, kind, rest.
+ */
+public record EvictedKeys(int shard) {
+    /** Number → {@link BroadcastRow}. */
+    public static final char BROADCAST = 'b';
+
+    /** Client ID → {@link EvictedRow}, which replaces the row in {@link Spaces#SESSIONS}. */
+    public static final char SESSION = 'c';
+
+    /** Filter, U+0000, client ID → subscription. */
+    public static final char FILTER = 'f';
+
+    /** First session number → page of the route summary. */
+    public static final char PAGE = 'p';
+
+    /** One row: {@link EvictedTotals}. */
+    public static final char TOTALS = 't';
+
+    /** Expiry time, session number → client ID. */
+    public static final char EXPIRY = 'x';
+
+    private static final int PREFIX_BYTES = 4;
+
+    /** The kind of a row, or 0 if it is none of these. */
+    public static char kindOf(byte[] key) {
+        return key.length >= PREFIX_BYTES && key[2] == 'e' ? (char) key[3] : 0;
+    }
+
+    /** Whether any shard has an evicted session. */
+    static boolean anySession(StoreView store) {
+        try (Cursor cursor =
+                store.cursor(Spaces.COUNTERS, Keys.shard(0), Keys.shard(Short.MAX_VALUE))) {
+            for (int shard = 0; cursor.seek(new EvictedKeys(shard).key(SESSION, "")); shard++) {
+                if (kindOf(cursor.key()) == SESSION) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    public static String textOf(byte[] key) {
+        return new String(key, PREFIX_BYTES, key.length - PREFIX_BYTES, StandardCharsets.UTF_8);
+    }
+
+    public static long numberOf(byte[] key) {
+        return ByteBuffer.wrap(key).getLong(PREFIX_BYTES);
+    }
+
+    public byte[] key(char kind, String text) {
+        return key(kind, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public byte[] key(char kind, long number) {
+        return key(kind, Keys.of(number));
+    }
+
+    /** The bound after all keys of a kind. */
+    public byte[] end(char kind) {
+        return key((char) (kind + 1), "");
+    }
+
+    private byte[] key(char kind, byte[] rest) {
+        return ByteBuffer.allocate(PREFIX_BYTES + rest.length)
+                .putShort((short) shard)
+                .put((byte) 'e')
+                .put((byte) kind)
+                .put(rest)
+                .array();
+    }
+
+    /** All rows that exist only while the session is evicted. */
+    public List<RowChange> rows(EvictedRow evicted, Collection<Subscription> subscriptions) {
+        SessionRow session = evicted.session();
+        List<RowChange> rows = new ArrayList<>();
+        rows.add(row(evicted));
+        for (Subscription each : subscriptions) {
+            rows.add(
+                    put(
+                            key(FILTER, each.filter().text() + '\0' + session.clientId()),
+                            Rows.encode(each)));
+        }
+        if (session.expiresAtMillis() != Long.MAX_VALUE) {
+            rows.add(
+                    put(
+                            key(EXPIRY, Keys.of(session.expiresAtMillis(), session.session())),
+                            session.clientId().getBytes(StandardCharsets.UTF_8)));
+        }
+        return rows;
+    }
+
+    public RowChange row(EvictedRow evicted) {
+        return put(key(SESSION, evicted.session().clientId()), evicted.encode());
+    }
+
+    public RowChange row(EvictedTotals totals) {
+        return put(key(TOTALS, ""), totals.encode());
+    }
+
+    public RowChange row(BroadcastRow broadcast) {
+        return put(key(BROADCAST, broadcast.number()), broadcast.encode());
+    }
+
+    public RowChange page(long firstSession, String page) {
+        return put(key(PAGE, firstSession), page.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    public RowChange deletion(char kind, long number) {
+        return new RowChange(Spaces.COUNTERS, key(kind, number), null);
+    }
+
+    private static RowChange put(byte[] key, byte[] value) {
+        return new RowChange(Spaces.COUNTERS, key, value);
+    }
+}

@@ -1,0 +1,126 @@
+package io.carillon.topic;
+
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The filter hashes of a few sessions. Its Latin-1 text is announced like a route, and starts with
+ * U+0000, which no filter contains.
+ */
+public final class SummaryPage {
+    public static final int SESSIONS_MAX = 32;
+    private static final int SESSION_FILTERS_MAX = 100;
+
+    /** What the summary keeps of a filter. */
+    public record Fingerprint(FilterShape shape, long hash) {
+        /** Null if the filter has no shape. */
+        private static @Nullable Fingerprint of(TopicFilter filter) {
+            FilterShape shape = FilterShape.of(filter);
+            return shape == null
+                    ? null
+                    : new Fingerprint(
+                            shape, shape.hash(filter.pattern().getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    private SummaryPage() {}
+
+    public static boolean isPage(String route) {
+        return route.startsWith("\0");
+    }
+
+    /** The fingerprints of a session in a fixed order, or null if the summary can't hold them. */
+    public static @Nullable List<Fingerprint> fingerprints(Collection<Subscription> subscriptions) {
+        if (subscriptions.size() > SESSION_FILTERS_MAX) {
+            return null;
+        }
+        List<Fingerprint> filters =
+                subscriptions.stream()
+                        .map(each -> Fingerprint.of(each.filter()))
+                        .filter(Objects::nonNull)
+                        .sorted(Comparator.comparingLong(Fingerprint::hash))
+                        .toList();
+        return filters.size() == subscriptions.size() ? filters : null;
+    }
+
+    /** Encodes the sessions that have filters as pages of similar size, by their first session. */
+    public static Map<Long, String> split(NavigableMap<Long, List<Fingerprint>> sessions) {
+        NavigableMap<Long, List<Fingerprint>> kept = new TreeMap<>(sessions);
+        kept.values().removeIf(List::isEmpty);
+        List<Long> numbers = List.copyOf(kept.keySet());
+        int count = Math.ceilDiv(numbers.size(), SESSIONS_MAX);
+        Map<Long, String> pages = new TreeMap<>();
+        for (int i = 0; i < count; i++) {
+            long first = numbers.get(i * numbers.size() / count);
+            long last = numbers.get((i + 1) * numbers.size() / count - 1);
+            pages.put(first, encode(kept.subMap(first, true, last, true)));
+        }
+        return pages;
+    }
+
+    private static String encode(SortedMap<Long, List<Fingerprint>> sessions) {
+        List<FilterShape> all =
+                sessions.values().stream().flatMap(List::stream).map(Fingerprint::shape).toList();
+        List<FilterShape> shapes = all.stream().distinct().toList();
+        ByteBuffer out =
+                ByteBuffer.allocate(3 + 8 * shapes.size() + 9 * sessions.size() + 7 * all.size());
+        out.put((byte) 0).putChar((char) shapes.size());
+        shapes.forEach(shape -> out.putLong(shape.bits()));
+        sessions.forEach(
+                (session, filters) -> {
+                    out.putLong(session).put((byte) filters.size());
+                    for (Fingerprint filter : filters) {
+                        out.putChar((char) shapes.indexOf(filter.shape()));
+                        out.put((byte) (filter.hash() >>> 32)).putInt((int) filter.hash());
+                    }
+                });
+        return new String(out.array(), StandardCharsets.ISO_8859_1);
+    }
+
+    /**
+     * The reverse of {@link #encode}.
+     *
+     * @throws InvalidTopic if the page is malformed
+     */
+    public static NavigableMap<Long, List<Fingerprint>> decode(String page) {
+        try {
+            return decode(ByteBuffer.wrap(page.getBytes(StandardCharsets.ISO_8859_1)));
+        } catch (BufferUnderflowException | IndexOutOfBoundsException _) {
+            throw new InvalidTopic("malformed route summary page");
+        }
+    }
+
+    private static NavigableMap<Long, List<Fingerprint>> decode(ByteBuffer in) {
+        in.get();
+        List<FilterShape> shapes = new ArrayList<>();
+        for (int left = in.getChar(); left > 0; left--) {
+            shapes.add(new FilterShape(in.getLong()));
+        }
+        NavigableMap<Long, List<Fingerprint>> sessions = new TreeMap<>();
+        while (in.hasRemaining()) {
+            List<Fingerprint> filters = new ArrayList<>();
+            sessions.put(in.getLong(), filters);
+            for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
+                FilterShape shape = shapes.get(in.getChar());
+                long hash =
+                        Byte.toUnsignedLong(in.get()) << 32 | Integer.toUnsignedLong(in.getInt());
+                filters.add(new Fingerprint(shape, hash));
+            }
+        }
+        return sessions;
+    }
+}

@@ -1,0 +1,222 @@
+package io.carillon.shard;
+
+import static io.carillon.mqtt.packet.QoS.AT_LEAST_ONCE;
+import static io.carillon.mqtt.packet.QoS.EXACTLY_ONCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.shard.TestClient.Options;
+import io.carillon.shard.TestNode.TestReceipt;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.store.Spaces;
+import io.carillon.topic.Match;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Offline sessions that live only on disk. */
+class EvictionTest {
+    private static final ShardSettings SETTINGS = TestNode.evicting(TestNode.SETTINGS, 0);
+
+    private TestNode node = TestNode.start(1, SETTINGS);
+
+    @AfterEach
+    void noTaskFailed() {
+        node.assertHealthy();
+    }
+
+    private void enroll(int devices) {
+        for (int i = 0; i < devices; i++) {
+            TestClient.durable(node, "d" + i)
+                    .subscribe("dev/" + i + "/#", EXACTLY_ONCE)
+                    .subscribe("all/+", AT_LEAST_ONCE)
+                    .leave();
+        }
+        node.advanceSeconds(2);
+        assertEquals(devices, node.metrics.sessionsEvicted.get());
+    }
+
+    private ReasonCode publish(String topic, String payload) {
+        TestReceipt receipt = node.publish(topic, payload, AT_LEAST_ONCE);
+        node.run();
+        return receipt.outcome();
+    }
+
+    private <T> T admin(Function<LeaderAdmin, T> call) {
+        CompletableFuture<T> result = node.shards.admin(0, call);
+        node.run();
+        return result.resultNow();
+    }
+
+    @Test
+    void anEvictedSessionLeavesTheTrieAndStillGetsItsMessages() {
+        enroll(100);
+        assertEquals(0, node.trie.subscriptionCount());
+        assertTrue(node.trie.routeBytes() < 100 * 60, "bytes: " + node.trie.routeBytes());
+        assertEquals(ReasonCode.NO_MATCHING_SUBSCRIBERS, publish("dev/100/x", "none"));
+        assertEquals(ReasonCode.SUCCESS, publish("dev/7/x", "one"));
+        assertEquals(1, node.metrics.sessionLoads.sum());
+        node.advanceSeconds(2);
+        node = node.crash();
+        assertEquals(100, node.metrics.sessions.get());
+        assertEquals(1, node.metrics.queuedMessages.get());
+        assertFalse(Spaces.isEmpty(node.memory));
+        TestClient device = TestClient.durable(node, "d7");
+        assertTrue(device.sessionPresent());
+        assertEquals(List.of("publish dev/7/x=one q1 #1"), device.take());
+    }
+
+    @Test
+    void aNewLeaderReadsOnlyTheSummaryAndTheLoadedSessions() {
+        enroll(2_000);
+        TestClient.durable(node, "d5");
+        List<CountingStore> stores = new ArrayList<>();
+        node =
+                node.reopen(
+                        0,
+                        SETTINGS,
+                        store -> {
+                            stores.add(new CountingStore(store));
+                            return stores.getFirst();
+                        });
+        int reads = Spaces.all().stream().mapToInt(stores.getFirst()::reads).sum();
+        assertTrue(reads < 150, "reads: " + reads);
+        assertEquals(2, node.trie.subscriptionCount());
+    }
+
+    @Test
+    void aMatchFromBeforeTheEvictionStillDelivers() {
+        TestClient.durable(node, "d").subscribe("a", AT_LEAST_ONCE).leave();
+        Match stale = node.trie.match(Topic.of("a"));
+        node.advanceSeconds(2);
+        assertNull(
+                node.router.publish(
+                        TestNode.publication("a", "x", AT_LEAST_ONCE, false),
+                        stale,
+                        new TestReceipt()));
+        assertEquals(List.of("publish a=x q1 #1"), TestClient.durable(node, "d").take());
+    }
+
+    @Test
+    void aBroadcastIsAcknowledgedBeforeItsFanOutAndContinuesAfterACrash() {
+        enroll(400);
+        assertEquals(ReasonCode.SUCCESS, publish("all/a", "1"));
+        assertEquals(0, node.metrics.queued.sum());
+        node.advanceSeconds(1);
+        assertEquals(256, node.metrics.queued.sum());
+        node = node.crash();
+        publish("all/b", "2");
+        node.advanceSeconds(10);
+        assertEquals(0, node.metrics.broadcastsPending.get());
+        assertEquals(0, node.metrics.sessionLoads.sum());
+        assertEquals(800, node.metrics.queuedMessages.get());
+        for (int i = 0; i < 400; i++) {
+            assertEquals(
+                    List.of("publish all/a=1 q1 #1", "publish all/b=2 q1 #2"),
+                    TestClient.durable(node, "d" + i).takeAndAcknowledge());
+        }
+        assertEquals(List.of(), node.rows(Spaces.QUEUES, Spaces.MESSAGES, Spaces.REFERENCES));
+    }
+
+    @Test
+    void aLargeBroadcastIsStoredOnce() {
+        enroll(400);
+        String firmware = "x".repeat(5_000);
+        publish("all/a", firmware);
+        node.advanceSeconds(10);
+        assertEquals(1, node.rows(Spaces.MESSAGES).size());
+        for (int i = 0; i < 400; i++) {
+            assertEquals(
+                    List.of("publish all/a=" + firmware + " q1 #1"),
+                    TestClient.durable(node, "d" + i).takeAndAcknowledge());
+        }
+        assertEquals(List.of(), node.rows(Spaces.MESSAGES, Spaces.REFERENCES));
+    }
+
+    @Test
+    void aGrowingBacklogOfBroadcastsDelaysAndThenRejects() {
+        enroll(3);
+        List<TestReceipt> receipts =
+                IntStream.range(0, 12)
+                        .mapToObj(_ -> node.publish("all/a", "x".repeat(100_000), AT_LEAST_ONCE))
+                        .toList();
+        node.run();
+        assertEquals(ReasonCode.SUCCESS, receipts.getFirst().outcome());
+        assertNull(receipts.get(5).outcome());
+        assertTrue(receipts.getLast().outcome().isError());
+        node.advanceSeconds(2);
+        assertEquals(ReasonCode.SUCCESS, receipts.get(5).outcome());
+    }
+
+    @Test
+    void expiryLeavesNoRowsAndNoRoutes() {
+        enroll(300);
+        publish("all/a", "1");
+        node.advanceSeconds(3_590);
+        assertEquals(300, node.metrics.sessions.get());
+        node.advanceSeconds(20);
+        assertEquals(300, node.metrics.sessionsExpired.sum());
+        node.assertEmptyStore();
+        assertEquals(0, node.trie.routeBytes());
+        assertEquals(0, node.metrics.sessionBytes.get());
+        assertEquals(List.of("counters 0000", "counters 00006574"), node.rows(Spaces.COUNTERS));
+        assertTrue(Spaces.isEmpty(node.memory));
+    }
+
+    @Test
+    void expiryFollowsAStepOfTheClock() {
+        enroll(2);
+        node.wall.setAhead(Duration.ofDays(400));
+        node.advanceSeconds(3_000);
+        assertEquals(2, node.metrics.sessionsEvicted.get());
+        node.advanceSeconds(700);
+        node.assertEmptyStore();
+    }
+
+    @Test
+    void aPendingWillOrASharedSubscriptionKeepsASessionLoaded() {
+        TestClient.durable(node, "worker").subscribe("$share/g/a", AT_LEAST_ONCE).leave();
+        TestClient.connect(node, "d", Options.DURABLE.will("w", "gone", 10)).vanish();
+        node.advanceSeconds(5);
+        assertEquals(0, node.metrics.sessionsEvicted.get());
+        node.advanceSeconds(10);
+        assertEquals(1, node.metrics.wills.sum());
+        assertEquals(1, node.metrics.sessionsEvicted.get());
+    }
+
+    @Test
+    void anotherUserCannotTakeAnEvictedSession() {
+        enroll(1);
+        TestClient other = TestClient.ask(node, "d0", Options.TRANSIENT.user("other"));
+        node.run();
+        assertEquals(ReasonCode.NOT_AUTHORIZED, other.channel.refused);
+    }
+
+    @Test
+    void operatorsSeeEvictedSessionsWithoutLoadingThem() {
+        enroll(3);
+        publish("all/a", "1");
+        assertEquals(3, admin(leader -> leader.clients(new LeaderAdmin.Cursor(), 10)).size());
+        assertEquals(
+                1,
+                admin(leader -> leader.describe(List.of("d1"), _ -> true))
+                        .getFirst()
+                        .queue()
+                        .messages());
+        assertEquals(6, admin(leader -> leader.evictedSubscriptions(null, null)).size());
+        node.advanceSeconds(2);
+        assertEquals(3, admin(leader -> leader.backlogs(new LeaderAdmin.Cursor())).queues().size());
+        assertEquals(0, node.metrics.sessionLoads.sum());
+        assertEquals(1L, (long) admin(leader -> leader.delete("d1", "test")));
+        assertEquals(2, node.metrics.sessions.get());
+    }
+}
