@@ -3,13 +3,13 @@
 
 const TOKEN = 'carillon.token';
 
-/** A token lasts as long as its tab. A password is never stored. */
+/** Lasts as long as the tab. A password is exchanged for a session token, and never stored. */
 let authorization = sessionStorage.getItem(TOKEN) ?? '';
 
 /** @type {GetCallerResponse | undefined} */
 export let caller;
 
-/** Why a call has failed, in the node's words. */
+/** An error response of the admin API. */
 export class Problem extends Error {
   /**
    * @param {string} code
@@ -22,7 +22,7 @@ export class Problem extends Error {
 }
 
 /**
- * Finds out who calls: with what is given, else with what the tab has.
+ * Authenticates with the given credentials, or else with the tab's token.
  * @param {{ token: string } | { user: string, password: string }} [given]
  */
 export async function logIn(given) {
@@ -30,11 +30,11 @@ export async function logIn(given) {
     authorization = `Bearer ${encodeURI(given.token.trim())}`;
   } else if (given) {
     authorization = `Basic ${base64(`${given.user}:${given.password}`)}`;
+    const session = await call('LoginService/LogIn').finally(logOut);
+    authorization = `Bearer ${session.token}`;
   }
   caller = await call('UserService/GetCaller');
-  if (authorization.startsWith('Bearer')) {
-    sessionStorage.setItem(TOKEN, authorization);
-  }
+  if (authorization) sessionStorage.setItem(TOKEN, authorization);
 }
 
 export function logOut() {
@@ -51,11 +51,12 @@ export const may = (name) => caller?.calls.includes(name) ?? false;
 export const seesPayloads = () => caller?.role === 'admin';
 
 /**
- * Text as a field of bytes.
- * @param {string} text
+ * The value of a bytes field.
+ * @param {string | Uint8Array} data
  */
-export function base64(text) {
-  return btoa(Array.from(new TextEncoder().encode(text), (b) => String.fromCharCode(b)).join(''));
+export function base64(data) {
+  const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data;
+  return btoa(Array.from(bytes, (b) => String.fromCharCode(b)).join(''));
 }
 
 /**
@@ -64,8 +65,8 @@ export function base64(text) {
  * @param {Given<Calls[N]['request']>} [request]
  * @returns {Promise<Calls[N]['answer']>}
  */
-export async function call(name, request) {
-  return (await post(name, request, AbortSignal.timeout(30_000))).json();
+export async function call(name, request, timeoutMillis = 30_000) {
+  return (await post(name, request, AbortSignal.timeout(timeoutMillis))).json();
 }
 
 /**
@@ -113,7 +114,7 @@ async function post(name, request, signal) {
     signal,
   }).catch(() => undefined);
   if (response?.ok) return response;
-  // What is no problem of ours comes from a proxy before the node.
+  // Any other error page comes from a proxy.
   if (response?.headers.get('content-type') !== 'application/problem+json') throw unanswered();
   throw problem(await response.json());
 }
@@ -121,4 +122,5 @@ async function post(name, request, signal) {
 /** @param {{ code: string, detail: string }} json */
 const problem = (json) => new Problem(json.code, json.detail);
 
-const unanswered = () => new Problem('UNAVAILABLE', 'this node does not answer; each other node has the same console');
+const unanswered = () =>
+  new Problem('UNAVAILABLE', 'this node is not responding; every other node serves the same console');

@@ -1,15 +1,22 @@
 // The frame around the pages, and which of them the address names.
 /** @import { Calls } from 'carillon' */
-import { caller, canLogOut, logIn, logOut, may } from './api.js';
+import { call, caller, canLogOut, logIn, logOut, may } from './api.js';
+import { acl } from './pages/acl.js';
+import { bans } from './pages/bans.js';
 import { client } from './pages/client.js';
 import { clients } from './pages/clients.js';
+import { connector } from './pages/connector.js';
 import { deadLetters } from './pages/dead-letters.js';
 import { explain } from './pages/explain.js';
+import { groups } from './pages/groups.js';
 import { login } from './pages/login.js';
 import { overview } from './pages/overview.js';
 import { sinks } from './pages/sinks.js';
+import { tokens } from './pages/tokens.js';
 import { topics } from './pages/topics.js';
 import { trace } from './pages/trace.js';
+import { userImport } from './pages/user-import.js';
+import { users } from './pages/users.js';
 import { html, render } from './toolkit.js';
 import { View } from './view.js';
 
@@ -31,6 +38,14 @@ const PAGES = [
   { path: 'trace', title: 'Trace', open: trace, needs: 'DiagnosisService/Trace' },
   { path: 'sinks', title: 'Sinks and bridges', open: sinks },
   { path: 'dead-letters', title: 'Dead letters', open: deadLetters, below: 'sinks' },
+  { path: 'sink', title: 'Sink', open: (view) => connector(view, 'Sink'), below: 'sinks' },
+  { path: 'bridge', title: 'Bridge', open: (view) => connector(view, 'Bridge'), below: 'sinks' },
+  { path: 'users', title: 'Users', open: users },
+  { path: 'groups', title: 'Groups', open: groups, below: 'users' },
+  { path: 'user-import', title: 'Import users', open: userImport, needs: 'UserService/ImportUsers', below: 'users' },
+  { path: 'acl', title: 'ACL', open: acl },
+  { path: 'bans', title: 'Bans', open: bans },
+  { path: 'tokens', title: 'API tokens', open: tokens, needs: 'TokenService/ListTokens' },
 ];
 
 const THEME = 'carillon.theme';
@@ -44,12 +59,14 @@ function navigate() {
   const page = pages.find((each) => each.path === path) ?? (caller ? HOME : LOGIN);
   const first = !shown;
   shown?.close();
+  for (const dialog of document.querySelectorAll('dialog')) dialog.close();
   shown = new View(new URLSearchParams(query), page === LOGIN ? () => {} : leave);
   document.title = `${page.title} · Carillon`;
   render(frame(pages, page, shown), document.body);
   page.open(shown);
   // Screen readers then begin at the new page.
-  if (!first) document.querySelector('main')?.focus();
+  if (!first) document.querySelector('main')?.focus({ preventScroll: true });
+  scrollTo(0, 0);
 }
 
 function leave() {
@@ -81,14 +98,15 @@ function frame(pages, page, view) {
       <nav aria-label="Pages">${links}</nav>
       <div class="row">
         ${caller ? html`<span class="quiet"><bdi>${caller.name}</bdi> (${caller.role})</span>` : ''}
-        <button type="button" @click=${switchTheme}>Dark / light</button>
-        ${caller && canLogOut() ? html`<button type="button" @click=${leave}>Log out</button>` : ''}
+        <button type="button" @click=${switchTheme}>Theme</button>
+        ${caller && canLogOut() ? html`<button type="button" @click=${() => call('LoginService/LogOut').then(leave, leave)}>Log out</button>` : ''}
       </div>
     </header>
     <main tabindex="-1">${view.element}</main>`;
 }
 
 document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? '';
-await logIn().catch(logOut);
+// A node that is briefly unavailable must not cost the login.
+await logIn().catch((error) => error.code === 'UNAUTHENTICATED' && logOut());
 addEventListener('hashchange', navigate);
 navigate();

@@ -1,6 +1,10 @@
 // What a page draws on, for as long as it is open.
-import { Problem } from './api.js';
+/** @import { Calls } from 'carillon' */
+import { may, Problem } from './api.js';
 import { html, render } from './toolkit.js';
+
+/** A success message for the next page. */
+let carried = '';
 
 export class View {
   element = document.createElement('div');
@@ -12,6 +16,7 @@ export class View {
   /** How the last thing that the user did has ended. */
   #outcome = { text: '', failed: false };
   #drawing = false;
+  #load = async () => {};
   #loggedOut;
 
   /**
@@ -20,6 +25,8 @@ export class View {
    */
   constructor(params, loggedOut) {
     this.params = params;
+    this.#outcome.text = carried;
+    carried = '';
     this.#loggedOut = loggedOut;
   }
 
@@ -67,32 +74,56 @@ export class View {
    * @param {() => Promise<void>} load
    */
   async poll(millis, load) {
-    for (let first = true; !this.signal.aborted; first = false) {
-      if (first || !document.hidden) {
-        this.#stale = await load().then(
-          () => '',
-          (error) => `Not up to date: ${this.#cause(error)}.`,
-        );
-        this.draw();
-      }
+    await this.load(load);
+    while (!this.signal.aborted) {
       await new Promise((resolve) => setTimeout(resolve, millis));
+      if (!document.hidden) await this.#refresh();
     }
   }
 
   /**
-   * Does what the user has asked for, and says how it went.
-   * @param {() => Promise<unknown>} deed may give a sentence
+   * Loads now, and after the action of each {@link button}.
+   * @param {() => Promise<void>} load
    */
-  async act(deed) {
+  load(load) {
+    this.#load = load;
+    return this.#refresh();
+  }
+
+  async #refresh() {
+    if (this.signal.aborted) return;
+    this.#stale = await this.#load().then(
+      () => '',
+      (error) => `Loading failed: ${this.#cause(error)}.`,
+    );
+    this.draw();
+  }
+
+  /**
+   * Runs a user action and shows its outcome.
+   * @param {() => Promise<unknown>} action may return a success message
+   */
+  async act(action) {
     this.#outcome = { text: '', failed: false };
     this.draw();
     try {
-      const said = await deed();
-      if (typeof said === 'string') this.#outcome = { text: said, failed: false };
+      const result = await action();
+      if (typeof result === 'string') this.#outcome = { text: result, failed: false };
     } catch (error) {
-      this.#outcome = { text: `That failed: ${this.#cause(error)}.`, failed: true };
+      this.#outcome = { text: `Failed: ${this.#cause(error)}.`, failed: true };
     }
     this.draw();
+  }
+
+  /**
+   * A button that runs an action and then refreshes the page; nothing if the role lacks the call.
+   * @param {string} label
+   * @param {keyof Calls} needs
+   * @param {() => Promise<unknown>} action
+   */
+  button(label, needs, action) {
+    const run = () => this.act(() => action().finally(() => this.#refresh()));
+    return may(needs) ? html`<button type="button" @click=${run}>${label}</button>` : '';
   }
 
   /** @param {unknown} error */
@@ -101,6 +132,13 @@ export class View {
       this.#loggedOut();
     }
     return error instanceof Error ? error.message : String(error);
+  }
+
+  /** @param {string} address of the next page @param {string} message shown there */
+  leave(address, message) {
+    if (this.signal.aborted) return;
+    carried = message;
+    location.hash = address;
   }
 
   close() {

@@ -1,12 +1,15 @@
 /** @import { Client, ClientLimits, Decision, Explanation, ListQueueResponse } from 'carillon' */
 /** @import { View } from '../view.js' */
+
 import { call, may, Problem, seesPayloads } from '../api.js';
+import { ask } from '../parts/dialog.js';
 import { decisions, explanation } from '../parts/explanation.js';
 import { address, ago, badge, bytes, count, duration, name } from '../parts/format.js';
-import { ask, button, choice, field, form } from '../parts/forms.js';
-import { facts, section, table } from '../parts/layout.js';
+import { button, field, form } from '../parts/forms.js';
+import { facts, row, section, table } from '../parts/layout.js';
 import { Payloads } from '../parts/payload.js';
 import { html } from '../toolkit.js';
+import { addBan } from './bans.js';
 
 /** @param {View} view */
 export function client(view) {
@@ -43,7 +46,7 @@ export function client(view) {
 
   const explain = form(
     'Explain',
-    [field('Does a message of this topic reach it?', 'topic', { required: true })],
+    [field('Check delivery of a topic to this client', 'topic', { required: true })],
     (get) =>
       view.act(async () => {
         answer = await call('DiagnosisService/Explain', { clientId, topic: get('topic') });
@@ -58,7 +61,7 @@ export function client(view) {
       ${section('Explain', html`${explain}${answer ? explanation(answer) : ''}`)}
       ${known?.client ? details(known.client, known.limits) : ''}
       ${queue ? section('Queue', waiting(queue, payloads, pageToken, turn)) : ''}
-      ${section('Last disconnects', decisions('Disconnects', known?.disconnects, 'No node remembers one.'))}`,
+      ${section('Recent disconnects', decisions('Disconnects', known?.disconnects, 'No recent disconnects.'))}`,
   );
   view.poll(3000, load);
 }
@@ -69,7 +72,7 @@ const state = (found) =>
     ? badge('quiet', 'internal')
     : found?.connection
       ? badge('good', 'connected')
-      : badge('quiet', found ? 'away' : 'not connected, no session');
+      : badge('quiet', found ? 'offline' : 'not connected, no session');
 
 /**
  * @param {View} view
@@ -77,28 +80,38 @@ const state = (found) =>
  * @param {Client | undefined} found
  */
 function actions(view, clientId, found) {
-  async function disconnect() {
-    if (!(await ask('Disconnect', html`Disconnect ${name(clientId)}? Its will is published, and it may come back.`)))
-      return;
-    await call('ClientService/DisconnectClient', { clientId });
-    return 'It is disconnected.';
-  }
-  async function ban() {
-    const spans = { 'an hour': '3600', 'a day': '86400', 'a week': '604800', 'until lifted': '' };
-    const get = await ask('Ban', html`Disconnect ${name(clientId)}, and keep it out of all nodes?`, [
-      field('Reason', 'reason'),
-      choice('For', 'seconds', spans),
-    ]);
-    if (!get) return;
-    const until = get('seconds') ? new Date(Date.now() + Number(get('seconds')) * 1000).toISOString() : undefined;
-    await call('BanService/AddBan', { ban: { kind: 'CLIENT', value: clientId, reason: get('reason'), until } });
-    return 'It is banned. carillonctl ban lists and lifts bans.';
-  }
-  return html`<div class="row">
-    ${may('DiagnosisService/Trace') ? html`<a href=${address('trace', { client: clientId })}>Trace it</a>` : ''}
-    ${found?.connection && may('ClientService/DisconnectClient') ? button('Disconnect', () => view.act(disconnect)) : ''}
-    ${may('BanService/AddBan') ? button('Ban', () => view.act(ban)) : ''}
-  </div>`;
+  const disconnect = () =>
+    ask(
+      'Disconnect',
+      html`Disconnect ${name(clientId)}? Its last will is published, and it may reconnect.`,
+      [],
+      async () => {
+        await call('ClientService/DisconnectClient', { clientId });
+        return 'Client disconnected.';
+      },
+    );
+  const purge = () =>
+    ask('Purge', html`Drop the queued messages of ${name(clientId)}? Messages in flight are kept.`, [], async () => {
+      const { droppedMessages } = await call('ClientService/PurgeQueue', { clientId });
+      return `Queue purged. Messages dropped: ${count(droppedMessages)}.`;
+    });
+  const remove = () =>
+    ask(
+      'Delete',
+      html`Disconnect ${name(clientId)} and delete its subscriptions and queued messages?`,
+      [],
+      async () => {
+        const { droppedMessages } = await call('ClientService/DeleteSession', { clientId });
+        return `Session deleted. Messages dropped: ${count(droppedMessages)}.`;
+      },
+    );
+  return row(
+    may('DiagnosisService/Trace') ? html`<a href=${address('trace', { client: clientId })}>Trace</a>` : '',
+    found?.connection && view.button('Disconnect', 'ClientService/DisconnectClient', disconnect),
+    found?.session && view.button('Purge queue', 'ClientService/PurgeQueue', purge),
+    found?.session && !found.internal ? view.button('Delete session', 'ClientService/DeleteSession', remove) : '',
+    view.button('Ban', 'BanService/AddBan', () => addBan(clientId)),
+  );
 }
 
 /**
@@ -109,8 +122,8 @@ function details({ connection, session, queue, will, subscriptions, subscription
   const connected = connection
     ? facts({
         Since: ago(connection.since),
-        From: connection.address,
-        To: `${connection.node}, listener ${connection.listener}`,
+        Address: connection.address,
+        Node: `${connection.node}, listener ${connection.listener}`,
         User: connection.userName && name(connection.userName),
         Protocol: connection.protocol,
         TLS: connection.tls,
@@ -118,24 +131,24 @@ function details({ connection, session, queue, will, subscriptions, subscription
         'Keep alive': duration(connection.keepAlive),
         Published: `${count(connection.messagesIn)} (${bytes(connection.bytesIn)})`,
         Received: `${count(connection.messagesOut)} (${bytes(connection.bytesOut)})`,
-        'Held back': connection.paused.join('; '),
+        Backpressure: connection.paused.join('; '),
       })
-    : html`<p class="quiet">It has none now.</p>`;
+    : html`<p class="quiet">Not connected.</p>`;
   const kept = facts({
-    Kind: session ? 'durable' : 'ends with its connection',
-    Where: session && `shard ${session.shard}, led by ${session.node}`,
+    Type: session ? 'persistent' : 'clean',
+    Shard: session && `${session.shard}, leader ${session.node}`,
     User: session?.userName && name(session.userName),
-    Expires: session && (session.expiry ? `${duration(session.expiry)} after its connection` : 'never'),
-    Left: ago(session?.awaySince),
-    Will: will && html`${name(will.topic)}, ${bytes(will.payloadBytes)} at QoS ${will.qos}`,
+    Expires: session && (session.expiry ? `${duration(session.expiry)} after disconnect` : 'never'),
+    Disconnected: ago(session?.awaySince),
+    'Last will': will && html`${name(will.topic)}, ${bytes(will.payloadBytes)} at QoS ${will.qos}`,
   });
   const bounds = facts({
-    Waiting: `${count(queue?.messages)} of ${count(limits.queueMessages)} messages`,
-    'Their size': `${bytes(queue?.bytes)} of ${bytes(limits.queueBytes)}`,
+    Queued: `${count(queue?.messages)} of ${count(limits.queueMessages)} messages`,
+    'Queue size': `${bytes(queue?.bytes)} of ${bytes(limits.queueBytes)}`,
     'In flight': count(queue?.inFlight),
     'Receive Maximum': connection && count(connection.receiveMaximum),
     Subscriptions: `${count(subscriptionCount)} of ${count(limits.subscriptions)}`,
-    'Largest packet': bytes(limits.packetBytes),
+    'Maximum packet size': bytes(limits.packetBytes),
   });
   const filters = table(
     'Subscriptions',
@@ -146,7 +159,7 @@ function details({ connection, session, queue, will, subscriptions, subscription
       Options: (each) =>
         [each.noLocal && 'no local', each.retainAsPublished && 'retain as published'].filter(Boolean).join(', '),
     },
-    'It has none.',
+    'No subscriptions.',
   );
   return html`<div class="columns">
       ${section('Connection', connected)} ${section('Session', kept)} ${section('Limits', bounds)}
@@ -166,16 +179,16 @@ const waiting = (queue, payloads, pageToken, turn) =>
       'Queue',
       queue.messages,
       {
-        '>Place': (each) => each.place,
+        '>Position': (each) => each.place,
         Topic: (each) => name(each.message?.topic ?? ''),
         '>QoS': (each) => each.message?.qos,
-        State: (each) => (each.inFlight ? 'in flight' : 'waits'),
+        State: (each) => (each.inFlight ? 'in flight' : 'queued'),
         Payload: ({ message }) =>
           message && seesPayloads()
             ? payloads.show(message.payload, message.payloadBytes)
             : bytes(message?.payloadBytes),
       },
-      'Nothing waits.',
+      'The queue is empty.',
     )}
     <div class="row">
       ${pageToken ? button('Oldest', () => turn('')) : ''}

@@ -1,9 +1,11 @@
-/** @import { DeadLetter, ListDeadLettersResponse } from 'carillon' */
+/** @import { DeadLetter } from 'carillon' */
 /** @import { View } from '../view.js' */
+
 import { call, may } from '../api.js';
+import { ask } from '../parts/dialog.js';
 import { ago, bytes, count, name, visible } from '../parts/format.js';
-import { ask, button } from '../parts/forms.js';
-import { table } from '../parts/layout.js';
+import { row, table } from '../parts/layout.js';
+import { Pager } from '../parts/pager.js';
 import { Payloads } from '../parts/payload.js';
 import { html } from '../toolkit.js';
 
@@ -14,27 +16,17 @@ const PURGE = 'SinkService/PurgeDeadLetters';
 export function deadLetters(view) {
   const sink = view.param('sink');
   const payloads = may('SinkService/GetDeadLetter') ? new Payloads(() => view.draw()) : undefined;
-  /** @type {ListDeadLettersResponse | undefined} */
-  let page;
-  let pageToken = '';
-
-  async function load() {
-    page = await call('SinkService/ListDeadLetters', { name: sink, pageSize: 50, pageToken, payloads: !!payloads });
-  }
-
-  /** @param {string} token */
-  function turn(token) {
-    pageToken = token;
-    view.act(load);
-  }
+  const pager = new Pager(
+    view,
+    (paging) => call('SinkService/ListDeadLetters', { name: sink, payloads: !!payloads, ...paging }),
+    (page) => page.deadLetters,
+  );
 
   /**
    * @param {typeof REPLAY | typeof PURGE} action
    * @param {string} id empty for all
    */
   async function change(action, id) {
-    const what = id ? `dead letter ${id}` : 'all dead letters';
-    if (action === PURGE && !(await ask('Delete', `Delete ${what} of ${sink}? This can't be undone.`))) return;
     let messages = 0;
     let next = '';
     do {
@@ -42,19 +34,21 @@ export function deadLetters(view) {
       messages += Number(progress.messages);
       next = progress.nextPageToken;
     } while (next);
-    await load();
     return `Dead letters ${action === PURGE ? 'deleted' : 'replayed'}: ${count(messages)}.`;
   }
 
   /** @param {string} id empty for all */
-  const actions = (id) => html`<div class="row">
-    ${may(REPLAY) ? button(id ? 'Replay' : 'Replay all', () => view.act(() => change(REPLAY, id))) : ''}
-    ${may(PURGE) ? button(id ? 'Purge' : 'Purge all', () => view.act(() => change(PURGE, id))) : ''}
-  </div>`;
+  function actions(id) {
+    const question = `Permanently delete ${id ? `dead letter ${id}` : 'all dead letters'} of ${sink}?`;
+    return row(
+      view.button(id ? 'Replay' : 'Replay all', REPLAY, () => change(REPLAY, id)),
+      view.button(id ? 'Purge' : 'Purge all', PURGE, () => ask('Delete', question, [], () => change(PURGE, id))),
+    );
+  }
 
   /** @type {Record<string, (letter: DeadLetter) => unknown>} */
   const columns = {
-    Id: (each) => each.id,
+    ID: (each) => each.id,
     Rejected: (each) => ago(each.rejected),
     Topic: (each) => name(each.message?.topic ?? ''),
     Client: (each) => name(each.message?.publisher ?? ''),
@@ -67,13 +61,10 @@ export function deadLetters(view) {
   view.show(
     () => html`<h1>Dead letters of ${name(sink)}</h1>
       <section>
-        ${page?.deadLetters.length ? html`<div class="row">${actions('')}${payloads?.chooser()}</div>` : ''}
-        ${table('Dead letters', page?.deadLetters, columns, 'There are no dead letters.')}
-        <div class="row">
-          ${pageToken ? button('First page', () => turn('')) : ''}
-          ${page?.nextPageToken ? button('Next', () => turn(page?.nextPageToken ?? '')) : ''}
-        </div>
+        ${pager.page?.deadLetters.length ? html`<div class="row">${actions('')}${payloads?.chooser()}</div>` : ''}
+        ${table('Dead letters', pager.page?.deadLetters, columns, 'No dead letters.')}
+        ${pager.controls()}
       </section>`,
   );
-  view.poll(3000, load);
+  view.poll(3000, pager.reload);
 }

@@ -1,5 +1,6 @@
 /** @import { Explanation } from 'carillon' */
 /** @import { View } from '../view.js' */
+
 import { call } from '../api.js';
 import { explanation } from '../parts/explanation.js';
 import { address, clientLink, name } from '../parts/format.js';
@@ -17,13 +18,13 @@ export function explain(view) {
   /** @type {Explanation | undefined} */
   let answer;
   const fields = [
-    field('Client', 'client', { value: clientId, required: true, hint: 'who should get it' }),
-    field('Topic', 'topic', { value: topic, required: true, hint: 'as it is published' }),
+    field('Client', 'client', { value: clientId, required: true, hint: 'the subscriber’s client ID' }),
+    field('Topic', 'topic', { value: topic, required: true, hint: 'without wildcards' }),
   ];
   const more = html`<details ?open=${PARAMS.slice(2).some((each) => view.param(each))}>
-    <summary>More about the message</summary>
+    <summary>Message options</summary>
     <div class="row">
-      ${field('Publisher', 'publisher', { value: view.param('publisher'), hint: 'its client id' })}
+      ${field('Publisher', 'publisher', { value: view.param('publisher'), hint: 'client ID' })}
       ${choice('QoS', 'qos', { ...QOS, 1: '' }, view.param('qos'))}
       ${field('Payload bytes', 'bytes', { value: view.param('bytes'), type: 'number' })}
     </div>
@@ -32,7 +33,7 @@ export function explain(view) {
   view.show(
     () => html`<h1>Explain</h1>
       <section>
-        <p class="quiet">Does a message reach a client, and if not, where does it stop? Nothing is published.</p>
+        <p class="quiet">Checks whether a message would be delivered to a client, and where it would stop. Nothing is published.</p>
         ${form('Explain', [...fields, more], (get) => {
           location.hash = address('explain', Object.fromEntries(PARAMS.map((each) => [each, get(each)])));
         })}
@@ -42,7 +43,7 @@ export function explain(view) {
           ? html`<section>
               <h2>${name(topic)} → ${clientLink(clientId)}</h2>
               ${explanation(answer)}
-              <p class="quiet">The answer follows what you change: it is asked again every few seconds.</p>
+              <p class="quiet">The result refreshes every few seconds.</p>
             </section>`
           : ''
       }`,

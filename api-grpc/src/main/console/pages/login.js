@@ -1,4 +1,5 @@
 /** @import { View } from '../view.js' */
+
 import { logIn } from '../api.js';
 import { field, form } from '../parts/forms.js';
 import { section } from '../parts/layout.js';
@@ -22,14 +23,14 @@ export function login(view, done) {
       ${section(
         'With a token',
         html`<p class="quiet">
-            One of <code>admin.tokens</code>, or on the node’s host the file <code>admin.token</code> in its data directory.
+            Use an API token. On the node’s host, the file <code>admin.token</code> in its data directory also works.
           </p>
-          ${form('Log in with the token', token, (get) => attempt({ token: get('token') }))}`,
+          ${form('Log in with token', token, (get) => attempt({ token: get('token') }))}`,
       )}
       ${section(
         'With a password',
         html`<p class="quiet">For users who have a role in <code>admin.users</code>.</p>
-          ${form('Log in with the password', password, (get) => attempt({ user: get('user'), password: get('password') }))}`,
+          ${form('Log in with password', password, (get) => attempt({ user: get('user'), password: get('password') }))}`,
       )}
     </div>`,
   );

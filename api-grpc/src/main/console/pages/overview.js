@@ -1,12 +1,14 @@
-/** @import { Bridge, Cluster, History, Node, Shard, Sink } from 'carillon' */
+/** @import { AccessSettings, Bridge, Cluster, History, Node, Shard, Sink } from 'carillon' */
 /** @import { View } from '../view.js' */
+
 import { call } from '../api.js';
 import { Chart } from '../parts/chart.js';
+import { ask } from '../parts/dialog.js';
 import { ago, badge, brief, bytes, count } from '../parts/format.js';
 import { section, table } from '../parts/layout.js';
 import { html } from '../toolkit.js';
 
-/** @typedef {{ cluster: Cluster, shards: Shard[], history: History, sinks: Sink[], bridges: Bridge[] }} State */
+/** @typedef {{ cluster: Cluster, shards: Shard[], history: History, sinks: Sink[], bridges: Bridge[], access?: AccessSettings, errors: string[] }} State */
 
 /** @param {View} view */
 export function overview(view) {
@@ -17,21 +19,29 @@ export function overview(view) {
 
   view.show(
     () => html`<h1>Overview</h1>
-      ${state ? html`${health(state)}${tiles(state)}` : ''}
+      ${state ? html`${health(state)}${upgrade(view, state.cluster)}${security(state)}${tiles(state)}${degraded(state)}` : ''}
       <div class="columns">
-        ${section('Messages a second', messages.element)} ${section('Connections', connections.element)}
+        ${section('Messages per second', messages.element)} ${section('Connections', connections.element)}
       </div>
       ${section('Nodes', nodes(state?.cluster.nodes))}`,
   );
   view.poll(2500, async () => {
-    const [cluster, { shards }, history, { sinks }, { bridges }] = await Promise.all([
+    /** @type {string[]} */
+    const errors = [];
+    /**
+     * These calls may need a quorum; their failure must not hide the cluster's state.
+     * @param {Error} error
+     */
+    const optional = (error) => void errors.push(`Status incomplete: ${error.message}`);
+    const [cluster, { shards }, history, sinks, bridges, access] = await Promise.all([
       call('ClusterService/GetCluster'),
       call('ClusterService/ListShards'),
       call('DiagnosisService/GetHistory'),
-      call('SinkService/ListSinks'),
-      call('BridgeService/ListBridges'),
+      call('SinkService/ListSinks').catch(optional),
+      call('BridgeService/ListBridges').catch(optional),
+      call('AclService/GetAccessSettings').catch(optional),
     ]);
-    state = { cluster, shards, history, sinks, bridges };
+    state = { cluster, shards, history, sinks: sinks?.sinks ?? [], bridges: bridges?.bridges ?? [], access, errors };
     const { samples } = history;
     const seconds = samples.map((each) => Date.parse(each.time ?? '') / 1000);
     messages.set(seconds, [
@@ -53,28 +63,31 @@ const inSync = (shard, cluster) =>
   shard.replicas.every((each) => each.inSync && each.reachable);
 
 /**
- * What is wrong now, the worst first.
+ * Current problems, the most severe first.
  * @param {State} state
  */
-function problems({ cluster, shards, history, sinks, bridges }) {
-  const leaderless = shards.filter((each) => !each.leader).length;
-  const behind = shards.filter((each) => each.leader && !inSync(each, cluster)).length;
+function problems({ cluster, shards, history, sinks, bridges, errors }) {
+  const unavailable = shards.filter((each) => !hasQuorum(each)).length;
+  const leaderless = shards.filter((each) => hasQuorum(each) && !each.leader).length;
+  const behind = shards.filter((each) => each.leader && hasQuorum(each) && !inSync(each, cluster)).length;
   const dropped = history.samples.at(-1)?.droppedPerSecond ?? 0;
   return [
-    cluster.hasMajority ? '' : 'This node reaches no majority of the cluster, and serves nobody.',
+    cluster.hasMajority ? '' : 'No quorum: this node cannot reach a majority of the cluster and rejects connections.',
     cluster.nodes.length < cluster.size ? `Only ${cluster.nodes.length} of ${cluster.size} nodes are known.` : '',
-    leaderless ? `${leaderless} shards have no leader: their sessions are not served.` : '',
+    unavailable ? `Shards without quorum: ${unavailable}. Their sessions and retained messages are unavailable.` : '',
+    leaderless ? `Shards without a leader: ${leaderless}.` : '',
     ...cluster.nodes.flatMap((node) =>
       [...node.notReady, ...node.warnings, ...node.differingSettings].map((text) => `${node.name}: ${text}`),
     ),
-    behind ? `${behind} shards lack a copy that is in sync.` : '',
+    behind ? `Under-replicated shards: ${behind}.` : '',
     ...sinks
       .filter((sink) => sink.state === 'FAILING' || sink.state === 'NOT_CONFIGURED')
-      .map((sink) => `Sink ${sink.name}: ${sink.problem || 'it passes nothing on'}`),
+      .map((sink) => `Sink ${sink.name}: ${sink.problem || 'not writing'}`),
     ...bridges
-      .filter((bridge) => !bridge.connected)
-      .map((bridge) => `Bridge ${bridge.name}: ${bridge.problem || 'it is not connected'}`),
-    dropped > 0 ? `${brief(dropped)} messages a second are dropped. Explain tells why for a client.` : '',
+      .filter((bridge) => !bridge.connected && !bridge.paused)
+      .map((bridge) => `Bridge ${bridge.name}: ${bridge.problem || 'disconnected'}`),
+    dropped > 0 ? `${brief(dropped)} messages per second are dropped. Use Explain to find the cause for a client.` : '',
+    ...errors,
   ].filter(Boolean);
 }
 
@@ -82,9 +95,61 @@ function problems({ cluster, shards, history, sinks, bridges }) {
 function health(state) {
   const all = problems(state);
   return html`<div class="verdict ${all.length ? 'bad' : 'good'}" role="status">
-    <strong>${all.length ? 'What is wrong now' : 'All is well'}</strong>
+    <strong>${all.length ? 'Needs attention' : 'Healthy'}</strong>
     ${all.length ? html`<ul>${all.map((each) => html`<li>${each}</li>`)}</ul>` : ''}
   </div>`;
+}
+
+/** @param {Shard} shard */
+const hasQuorum = ({ replicas }) => 2 * replicas.filter((each) => each.reachable).length > replicas.length;
+
+/** @param {State} state */
+function degraded({ cluster, shards }) {
+  const all = shards
+    .filter((each) => !inSync(each, cluster))
+    .sort((a, b) => Number(hasQuorum(a)) - Number(hasQuorum(b)));
+  /** @type {Record<string, (shard: Shard) => unknown>} */
+  const columns = {
+    Shard: (each) => each.number,
+    State: (each) =>
+      hasQuorum(each) ? badge('warn', each.leader ? 'under-replicated' : 'no leader') : badge('bad', 'no quorum'),
+    Leader: (each) => each.leader,
+    Replicas: ({ replicas }) =>
+      replicas
+        .map((each) => `${each.node} (${each.reachable ? (each.inSync ? 'in sync' : 'lagging') : 'down'})`)
+        .join(', '),
+  };
+  return all.length
+    ? section('Degraded shards', html`<div class="short">${table('Degraded shards', all, columns, '')}</div>`)
+    : '';
+}
+
+/**
+ * @param {View} view
+ * @param {Cluster} cluster
+ */
+function upgrade(view, { featureLevel, maxFeatureLevel, nodes }) {
+  if (!nodes.some((each) => each.maxFeatureLevel > featureLevel)) return '';
+  const question = `Raise the feature level to ${maxFeatureLevel}? You cannot roll back to the previous release afterwards.`;
+  const finalize = () =>
+    ask('Finalize', question, [], async () => {
+      await call('ClusterService/FinalizeUpgrade');
+      return 'Upgrade finalized.';
+    });
+  return html`<p class="notice warn">
+    The upgrade is not finalized: features above level ${featureLevel} are disabled.
+    ${maxFeatureLevel > featureLevel ? view.button('Finalize upgrade', 'ClusterService/FinalizeUpgrade', finalize) : 'All nodes must be upgraded and reachable first.'}
+  </p>`;
+}
+
+/** @param {State} state */
+function security({ access }) {
+  const anonymous = Object.values(access?.anonymousListeners ?? {});
+  if (!anonymous.length) return '';
+  return html`<p class="notice warn">
+    Clients ${anonymous.includes('true') ? '' : 'on the node’s host'} can connect without authentication.
+    <a href="#/acl">Secure the broker</a>
+  </p>`;
 }
 
 /** @param {State} state */
@@ -94,9 +159,10 @@ function tiles({ cluster, shards, history }) {
     'Nodes ready': `${cluster.nodes.filter((each) => each.state === 'READY').length} of ${cluster.size}`,
     'Shards in sync': `${shards.filter((each) => inSync(each, cluster)).length} of ${shards.length}`,
     Connections: count(cluster.nodes.reduce((sum, each) => sum + Number(each.connections), 0)),
-    'Durable sessions': count(cluster.nodes.reduce((sum, each) => sum + Number(each.sessions), 0)),
+    'Persistent sessions': count(cluster.nodes.reduce((sum, each) => sum + Number(each.sessions), 0)),
     'Messages in': `${brief(now?.messagesInPerSecond ?? 0)}/s`,
     'Messages out': `${brief(now?.messagesOutPerSecond ?? 0)}/s`,
+    'Feature level': cluster.featureLevel,
   };
   return html`<dl class="tiles">
     ${Object.entries(all).map(([term, value]) => html`<div><dt>${term}</dt><dd>${value}</dd></div>`)}
@@ -111,7 +177,7 @@ function nodes(all) {
     'Nodes',
     all,
     {
-      Node: (node) => html`${node.name} ${node.self ? html`<span class="quiet">(this one)</span>` : ''}`,
+      Node: (node) => html`${node.name} ${node.self ? html`<span class="quiet">(this node)</span>` : ''}`,
       State: (node) =>
         badge(node.state === 'READY' ? 'good' : node.state === 'UNREACHABLE' ? 'bad' : 'warn', node.state),
       '>Connections': known((node) => count(node.connections)),

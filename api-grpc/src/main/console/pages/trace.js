@@ -1,6 +1,8 @@
 /** @import { TraceEvent } from 'carillon' */
 /** @import { View } from '../view.js' */
+
 import { seesPayloads, stream } from '../api.js';
+import { download } from '../parts/dialog.js';
 import { Feed } from '../parts/feed.js';
 import { clientLink, clock, visible } from '../parts/format.js';
 import { button, field, form } from '../parts/forms.js';
@@ -20,9 +22,9 @@ export function trace(view) {
   let filter = '';
 
   const fields = [
-    field('Client', 'client', { value: view.param('client'), hint: 'one of the three at least' }),
+    field('Client', 'client', { value: view.param('client'), hint: 'fill in at least one field' }),
     field('Topic filter', 'topic'),
-    field('Address begins with', 'address'),
+    field('Address prefix', 'address'),
   ];
   const start = form('Start', fields, (get) => {
     const request = {
@@ -45,13 +47,18 @@ export function trace(view) {
       .items()
       .filter((each) => `${each.clientId} ${each.packet} ${each.topic} ${each.text}`.toLowerCase().includes(filter));
 
+  const save = () =>
+    download(
+      'carillon-trace.jsonl',
+      found().map((each) => JSON.stringify(each)),
+    );
   view.show(
     () => html`<h1>Trace</h1>
       <section>${start}</section>
       <section>
         <div class="row">
-          <label>Show only<input type="search" @input=${narrow}></label>
-          ${seesPayloads() ? payloads.chooser() : ''} ${button('Download', () => download(found()))} ${feed.controls()}
+          <label>Search<input type="search" @input=${narrow}></label>
+          ${seesPayloads() ? payloads.chooser() : ''} ${button('Download', () => save())} ${feed.controls()}
         </div>
         ${table(
           'Packets',
@@ -60,21 +67,12 @@ export function trace(view) {
             Time: (each) => clock(each.time),
             Node: (each) => each.node,
             Client: (each) => (each.clientId ? clientLink(each.clientId) : ''),
-            Way: (each) => DIRECTIONS[each.direction],
+            Direction: (each) => DIRECTIONS[each.direction],
             Packet: (each) => each.packet,
-            What: (each) => html`${visible(each.text)}${each.payload ? payloads.show(each.payload) : ''}`,
+            Details: (each) => html`${visible(each.text)}${each.payload ? payloads.show(each.payload) : ''}`,
           },
-          'Packets and decisions of all nodes appear here, the newest first.',
+          'Packets and broker decisions from all nodes appear here, newest first.',
         )}
       </section>`,
   );
-}
-
-/** @param {TraceEvent[]} events */
-function download(events) {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob(events.map((each) => `${JSON.stringify(each)}\n`)));
-  link.download = 'carillon-trace.jsonl';
-  link.click();
-  URL.revokeObjectURL(link.href);
 }

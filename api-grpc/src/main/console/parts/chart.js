@@ -35,7 +35,7 @@ export class Chart {
           { ...AXIS, values: (_, ticks) => ticks.map(brief) },
         ],
         series: [
-          { label: 'at', value: '{HH}:{mm}:{ss}' },
+          { label: 'time', value: '{HH}:{mm}:{ss}' },
           ...labels.map((label, i) => ({
             label,
             width: 2,
@@ -51,7 +51,7 @@ export class Chart {
     );
     this.element.className = 'chart';
     this.element.setAttribute('role', 'img');
-    this.element.setAttribute('aria-label', 'no figures yet');
+    this.element.setAttribute('aria-label', 'no data yet');
     const sizes = new ResizeObserver(() =>
       requestAnimationFrame(() => this.#plot.setSize({ width: this.element.clientWidth, height: HEIGHT })),
     );

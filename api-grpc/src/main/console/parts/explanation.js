@@ -6,21 +6,21 @@ import { table } from './layout.js';
 
 /** @type {Record<string, string>} */
 const CHECKS = {
-  authentication: 'Log-in',
-  authorization: 'Access rules',
-  route: 'Route between nodes',
+  authentication: 'Authentication',
+  authorization: 'Authorization (ACL)',
+  route: 'Cluster routing',
   filter: 'Subscription',
-  'shared-group': 'Shared group',
-  'no-local': 'Own messages',
+  'shared-group': 'Shared subscription',
+  'no-local': 'No Local',
   qos: 'QoS',
-  'packet-size': 'Size',
+  'packet-size': 'Packet size',
   expiry: 'Expiry',
   queue: 'Queue',
-  'in-flight': 'Messages in flight',
+  'in-flight': 'In-flight window',
   connection: 'Connection',
 };
 
-const UNKNOWN = { tone: 'quiet', sign: '?', word: 'not known' };
+const UNKNOWN = { tone: 'quiet', sign: '?', word: 'unknown' };
 const NOT_REACHED = { tone: 'quiet', sign: '✓', word: 'would pass' };
 
 /** @type {Partial<Record<Step['outcome'], typeof UNKNOWN>>} */
@@ -35,18 +35,18 @@ export function explanation(answer) {
   const stop = answer.steps.findIndex((step) => step.outcome === 'STOPS');
   const unknown = stop < 0 && answer.steps.some((step) => step.outcome === 'UNKNOWN');
   const [tone, verdict] = answer.arrives
-    ? ['good', 'It arrives']
+    ? ['good', 'Would be delivered']
     : unknown
-      ? ['warn', 'It can’t be told now']
-      : ['bad', 'It does not arrive'];
+      ? ['warn', 'Delivery cannot be determined now']
+      : ['bad', 'Would not be delivered'];
   return html`<div class="verdict ${tone}" role="status">
       <strong>${verdict}</strong>
       <p>${visible(answer.summary)}</p>
     </div>
-    <ol class="path" aria-label="The way of the message">
+    <ol class="path" aria-label="Delivery path">
       ${answer.steps.map((each, i) => step(each, stop >= 0 && i >= stop))}
     </ol>
-    ${answer.recent.length ? html`<h2>Lately</h2>${decisions('Lately', answer.recent, '')}` : ''}`;
+    ${answer.recent.length ? html`<h2>Recent events</h2>${decisions('Recent events', answer.recent, '')}` : ''}`;
 }
 
 /**
@@ -60,9 +60,9 @@ function step(one, broken) {
     <div>
       <strong>${CHECKS[one.check] ?? one.check}</strong>
       <span class="badge ${tone}">${word}</span>
-      ${one.node ? html`<span class="quiet">at ${one.node}</span>` : ''}
+      ${one.node ? html`<span class="quiet">on ${one.node}</span>` : ''}
       <p>${visible(one.text)}</p>
-      ${one.nextStep ? html`<p><strong>What to do:</strong> ${visible(one.nextStep)}</p>` : ''}
+      ${one.nextStep ? html`<p><strong>Next step:</strong> ${visible(one.nextStep)}</p>` : ''}
     </div>
   </li>`;
 }
@@ -77,9 +77,9 @@ export const decisions = (label, all, none) =>
     label,
     all,
     {
-      When: (each) => ago(each.time),
-      What: (each) => visible(each.text),
-      '>Times': (each) => count(each.times),
+      Time: (each) => ago(each.time),
+      Event: (each) => visible(each.text),
+      '>Count': (each) => count(each.times),
       Node: (each) => each.node,
     },
     none,

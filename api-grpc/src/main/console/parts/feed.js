@@ -25,7 +25,7 @@ export class Feed {
   }
 
   /**
-   * Begins anew.
+   * Starts with an empty buffer.
    * @param {(signal: AbortSignal) => Promise<void>} listen
    */
   start(listen) {
@@ -70,10 +70,10 @@ export class Feed {
       this.#paused = this.#paused ? undefined : this.items();
       this.#view.draw();
     };
-    const state = this.#paused ? 'Paused' : this.#running ? 'Live' : 'Not listening';
-    const dropped = this.#dropped ? `, ${count(this.#dropped)} left out since they came too fast` : '';
+    const state = this.#paused ? 'Paused' : this.#running ? 'Live' : 'Stopped';
+    const dropped = this.#dropped ? `, ${count(this.#dropped)} dropped because the browser fell behind` : '';
     return html`${this.#running || this.#paused ? button(this.#paused ? 'Resume' : 'Pause', pause) : ''}
       ${this.#running ? button('Stop', () => this.#running?.abort()) : ''}
-      <span class="quiet">${state}: ${count(this.items().length)} kept${dropped}</span>`;
+      <span class="quiet">${state}: ${count(this.items().length)} buffered${dropped}</span>`;
   }
 }

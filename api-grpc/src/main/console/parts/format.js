@@ -77,3 +77,13 @@ export const clientLink = (id) => html`<a href=${address('client', { id })}>${na
  */
 export const badge = (tone, word) =>
   html`<span class="badge ${tone}">${word.toLowerCase().replaceAll('_', ' ')}</span>`;
+
+/** @param {string | undefined} time */
+export const expiry = (time) => (time ? new Date(time).toLocaleString() : 'never');
+
+/**
+ * @param {{ user: string } | { group: string }} owner
+ * @param {number} rules
+ */
+export const rulesLink = (owner, rules) =>
+  html`<a href=${address('acl', owner)}>${rules}&nbsp;${rules === 1 ? 'rule' : 'rules'}</a>`;

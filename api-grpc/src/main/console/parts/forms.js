@@ -1,5 +1,5 @@
 // Fields, and what happens with them.
-import { html, render } from '../toolkit.js';
+import { html } from '../toolkit.js';
 
 /** @typedef {(name: string) => string} Values */
 
@@ -40,8 +40,7 @@ export function form(label, fields, submit) {
   /** @param {SubmitEvent & { target: HTMLFormElement }} event */
   const send = (event) => {
     event.preventDefault();
-    const data = new FormData(event.target);
-    submit((name) => String(data.get(name) ?? ''));
+    submit(valuesOf(event.target));
   };
   return html`<form class="row" @submit=${send}>${fields}<button class="primary">${label}</button></form>`;
 }
@@ -53,27 +52,40 @@ export function form(label, fields, submit) {
 export const button = (label, click) => html`<button type="button" @click=${click}>${label}</button>`;
 
 /**
- * Asks before something is done.
- * @param {string} label of the button that does it
- * @param {unknown} question
- * @param {unknown[]} [fields]
- * @returns {Promise<Values | undefined>} undefined if it is not wanted
+ * @param {string} label
+ * @param {string} name
+ * @param {{ value?: string, hint?: string, rows?: number }} [more]
  */
-export function ask(label, question, fields = []) {
-  const dialog = document.body.appendChild(document.createElement('dialog'));
-  dialog.setAttribute('aria-label', label);
-  return new Promise((resolve) => {
-    const cancel = button('Cancel', () => dialog.close());
-    /** @param {Values} values */
-    const agree = (values) => {
-      resolve(values);
-      dialog.close();
-    };
-    render(html`<p>${question}</p>${form(label, [...fields, cancel], agree)}`, dialog);
-    dialog.addEventListener('close', () => {
-      dialog.remove();
-      resolve(undefined);
-    });
-    dialog.showModal();
-  });
+export const textArea = (label, name, more = {}) =>
+  html`<label class="wide">${label}
+    <textarea name=${name} rows=${more.rows ?? 2} placeholder=${more.hint ?? ''} spellcheck="false" .value=${more.value ?? ''}></textarea>
+  </label>`;
+
+/**
+ * @param {string} label
+ * @param {string} name
+ */
+export const checkbox = (label, name, checked = false) =>
+  html`<label class="check"><input type="checkbox" name=${name} ?checked=${checked}>${label}</label>`;
+
+/**
+ * @param {HTMLFormElement} element
+ * @returns {Values}
+ */
+export function valuesOf(element) {
+  const data = new FormData(element);
+  return (name) => String(data.get(name) ?? '');
 }
+
+/**
+ * @param {string} text
+ * @param {string} separator
+ */
+export const items = (text, separator) =>
+  text
+    .split(separator)
+    .map((each) => each.trim())
+    .filter(Boolean);
+
+/** @param {string} text a search term; without a * it matches anywhere */
+export const pattern = (text) => (text === '' || text.includes('*') ? text : `*${text}*`);

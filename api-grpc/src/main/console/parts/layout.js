@@ -39,13 +39,22 @@ export const facts = (all) =>
       .map(([term, value]) => html`<dt>${term}</dt><dd>${value}</dd>`)}
   </dl>`;
 
-/** @param {{ missingNodes: string[], missingShards: number[] } | undefined} page */
+/** @param {{ missingNodes: string[], missingShards?: number[] } | undefined} page */
 export function missing(page) {
   const parts = [
     ...(page?.missingNodes ?? []).map((node) => `node ${node}`),
     ...(page?.missingShards ?? []).map((shard) => `shard ${shard}`),
   ];
   return parts.length
-    ? html`<p class="notice warn">This may be incomplete: no answer from ${parts.join(', ')}.</p>`
+    ? html`<p class="notice warn">Results may be incomplete: no response from ${parts.join(', ')}.</p>`
     : '';
 }
+
+/** @param {unknown[]} parts */
+export const row = (...parts) => html`<div class="row">${parts}</div>`;
+
+/**
+ * @param {unknown} title
+ * @param {unknown[]} actions
+ */
+export const heading = (title, ...actions) => html`<div class="row heading"><h1>${title}</h1>${row(...actions)}</div>`;

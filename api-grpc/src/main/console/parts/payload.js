@@ -85,3 +85,15 @@ function indented(text) {
     return { ',': `,${line()}`, ':': ': ' }[token] ?? token.trim();
   });
 }
+
+/**
+ * The start of a text payload, or else its size.
+ * @param {{ payload: string, payloadBytes: string }} message
+ */
+export function preview({ payload, payloadBytes }) {
+  const text = utf8(
+    Uint8Array.from(atob(payload.slice(0, 120)), (c) => c.charCodeAt(0)),
+    true,
+  );
+  return text ? visible(text) : bytes(payloadBytes);
+}

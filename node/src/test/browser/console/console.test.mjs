@@ -4,13 +4,13 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
-import axe from 'axe-core';
 import { connectSensor, crowdId, leaveSessions } from './crowd.mjs';
+import { managementTests } from './management.mjs';
 import { checkDocument } from './openapi.mjs';
 import { Plant } from './plant.mjs';
+import { assertAccessible, confirm, fill, follow, MARKUP, pageOf, part, press, rowOf, sees } from './steps.mjs';
 
 const CROWD = Number(process.env.CROWD ?? 1000);
-const MARKUP = `<img src=x onerror=alert(1)>"'><script>alert(2)<&script>javascript:alert(3)`;
 const TOPIC = `plant/${MARKUP}/a`;
 
 const plant = new Plant();
@@ -20,18 +20,6 @@ let publisher;
 async function open(page, options) {
   tabs.push(await plant.open(page, options));
   return tabs.at(-1);
-}
-
-const sees = (where, text) => where.getByText(text).first().waitFor();
-const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
-const part = (tab, title) => tab.locator('section', { has: tab.getByRole('heading', { name: title, exact: true }) });
-const pageOf = (id) => `client?${new URLSearchParams({ id })}`;
-
-async function assertAccessible(tab) {
-  await tab.evaluate(axe.source);
-  const { violations } = await tab.evaluate(() => axe.run());
-  const found = violations.map((each) => `${each.id}: ${each.nodes.map((node) => node.html).join(' ')}`);
-  assert.deepEqual(found, [], tab.url());
 }
 
 before(async () => {
@@ -64,7 +52,7 @@ afterEach(async () => {
 
 after(() => plant.close());
 
-test('a wrong log-in says so; a password lets in with its role, and is not stored', async () => {
+test('a password login survives a reload, works on every node, and ends with a logout', async () => {
   await plant.call('UserService/AddUser', { name: 'ana', password: btoa('a long secret') });
   const tab = await open('', { role: null });
   await tab.getByLabel('User').fill('ana');
@@ -75,15 +63,29 @@ test('a wrong log-in says so; a password lets in with its role, and is not store
   await tab.getByLabel('Password').fill('a long secret');
   await tab.keyboard.press('Enter');
   await sees(tab, 'ana (operate)');
-  assert.equal(await tab.evaluate(() => sessionStorage.length + localStorage.length), 0);
+  await tab.reload();
+  await sees(tab, 'ana (operate)');
+  const [session, ...others] = await tab.evaluate(() => Object.values({ ...sessionStorage, ...localStorage }));
+  assert.match(session, /^Bearer login\.[\da-f.]+$/);
+  assert.deepEqual(others, []);
+  const post = (name, authorization) =>
+    fetch(`${plant.nodes[1].url}/api/v1/${name}`, { method: 'POST', headers: { authorization } });
+  assert.equal((await (await post('UserService/GetCaller', session)).json()).role, 'operate');
+  assert.equal((await post('LoginService/LogIn', session)).status, 409);
   await press(tab, 'Log out');
   await tab.getByLabel('Token').waitFor();
+  assert.equal((await post('UserService/GetCaller', session)).status, 401);
+
+  const { token } = await (await post('LoginService/LogIn', `Basic ${btoa('ana:a long secret')}`)).json();
+  assert.equal((await post('UserService/GetCaller', `Bearer ${token}`)).status, 200);
+  await plant.call('UserService/SetPassword', { name: 'ana', password: btoa('another long secret') });
+  assert.equal((await post('UserService/GetCaller', `Bearer ${token}`)).status, 401);
 });
 
 test('the overview has nodes, shards and charts, also after a reload', async () => {
   const tab = await open('');
   await tab.reload();
-  await sees(tab, 'All is well');
+  await sees(tab, 'Healthy');
   await sees(tab, '3 of 3');
   await sees(tab, '6 of 6');
   await tab.getByRole('img', { name: /connections: now [1-9]/ }).waitFor();
@@ -97,7 +99,7 @@ test('clients of each kind are listed, and found by keyboard', async () => {
       protocol || 'connected',
     );
   }
-  await tab.getByRole('textbox', { name: 'Client id' }).fill('onerror');
+  await tab.getByRole('textbox', { name: 'Client ID' }).fill('onerror');
   await tab.keyboard.press('Enter');
   await tab.getByRole('link', { name: 'v311' }).waitFor({ state: 'detached' });
   await tab.getByRole('link', { name: MARKUP }).press('Enter');
@@ -121,9 +123,9 @@ test('a queue shows its payloads as text, JSON and hex', async () => {
   await sees(payloads, '61 e2 80 ae 62');
   await sees(part(tab, 'Limits'), '4 of 100,000 messages');
   await sees(part(tab, 'Subscriptions'), 'plant/#');
-  await tab.getByLabel('Does a message').fill('plant/x');
+  await tab.getByLabel('Check delivery').fill('plant/x');
   await press(tab, 'Explain');
-  await sees(tab, 'It arrives');
+  await sees(tab, 'Would be delivered');
 });
 
 test('a client is disconnected and banned, and its page says why it went', async () => {
@@ -133,14 +135,19 @@ test('a client is disconnected and banned, and its page says why it went', async
   await assertAccessible(tab);
   await press(tab.getByRole('dialog'), 'Disconnect');
   await closed;
-  await sees(part(tab, 'Last disconnects'), 'disconnected by an operator');
+  await sees(part(tab, 'Recent disconnects'), 'disconnected by an operator');
   await press(tab, 'Ban');
   await tab.keyboard.press('Escape');
   assert.deepEqual((await plant.call('BanService/ListBans')).bans, []);
   await press(tab, 'Ban');
   await press(tab.getByRole('dialog'), 'Ban');
-  await sees(tab, 'It is banned');
+  await sees(tab, 'Ban added');
   await assert.rejects(plant.connect('unwanted'), /Banned/);
+  await follow(tab, 'Bans');
+  await press(rowOf(tab, 'unwanted'), 'Lift');
+  await confirm(tab, 'Lift');
+  await sees(tab, 'No active bans');
+  await plant.connect('unwanted');
 });
 
 test('retained messages are a tree; what is published is seen live, and deleted', async () => {
@@ -163,8 +170,44 @@ test('retained messages are a tree; what is published is seen live, and deleted'
   await sees(part(tab, 'Message'), 'ü');
   await press(tab, 'Delete');
   await press(tab.getByRole('dialog'), 'Delete');
-  await sees(tab, 'It is deleted');
+  await sees(tab, 'Retained message deleted');
   assert.equal((await plant.fetch('/api/v1/retained/gate')).status, 404);
+});
+
+test('a wide level is paged and searched, with live values, and the selected message stays in view', async () => {
+  const ids = Array.from({ length: 1200 }, (_, i) => String(i).padStart(4, '0'));
+  for (const half of [ids.slice(0, 600), ids.slice(600)]) {
+    await plant.call('MessageService/PublishBatch', {
+      messages: half.map((id) => ({ topic: `fleet/${id}`, payload: btoa(`value ${id}`), retain: true })),
+    });
+  }
+  const tab = await open('topics');
+  const tree = part(tab, 'Topic tree');
+  await sees(tab, 'Live topics:');
+  await publisher.publishAsync('fleet/0010-live', 'first', { qos: 1 });
+  await press(tree, 'fleet');
+  await sees(tree, 'first');
+  await tree.getByRole('button', { name: /^0048/ }).click();
+  const { y } = await part(tab, 'Message').getByText('value 0048').boundingBox();
+  assert.ok(y > 0 && y < tab.viewportSize().height);
+  const listed = [];
+  for (let page = 1; page <= 25; page++) {
+    await sees(tree, `Page ${page}`);
+    listed.push(...(await tree.locator('li li .name').allTextContents()));
+    if (page < 25) await tree.getByText('Next').dispatchEvent('click');
+  }
+  assert.deepEqual(listed, [...ids, '0010-live'].sort());
+  await fill(tab, { 'Search topics': 'FLEET/0010' });
+  await press(tab, 'Search');
+  await tree.getByRole('button', { name: /^fleet.0010-live/ }).click();
+  assert.deepEqual(await tree.locator('.name').allTextContents(), ['fleet/0010', 'fleet/0010-live']);
+  await publisher.publishAsync('fleet/0010-live', MARKUP, { qos: 1 });
+  await sees(part(tab, 'Message'), MARKUP);
+  await follow(tab, 'Bans');
+  // Leaving the page ends its subscription.
+  const deadline = AbortSignal.timeout(60_000);
+  while ((await plant.call('MessageService/ListReceivers', { topic: 'fleet/x' })).subscriptions.length)
+    deadline.throwIfAborted();
 });
 
 test('explain marks where a message stops, and follows the mend', async () => {
@@ -174,10 +217,10 @@ test('explain marks where a message stops, and follows the mend', async () => {
   await tab.getByLabel('Client').fill('display');
   await tab.getByLabel('Topic').fill('hall/1/heat');
   await tab.keyboard.press('Enter');
-  await sees(tab, 'It does not arrive');
+  await sees(tab, 'Would not be delivered');
   await sees(tab.getByRole('listitem').filter({ hasText: 'stops here' }), 'Subscription');
   await client.subscribeAsync('hall/#');
-  await sees(tab, 'It arrives');
+  await sees(tab, 'Would be delivered');
 });
 
 test('a trace is live, pauses, is filtered and downloaded', async () => {
@@ -196,7 +239,7 @@ test('a trace is live, pauses, is filtered and downloaded', async () => {
   await press(tab, 'Resume');
   await sees(tab, 'traced/two');
   await assertAccessible(tab);
-  await tab.getByLabel('Show only').fill('traced/one');
+  await tab.getByLabel('Search').fill('traced/one');
   const [download] = await Promise.all([tab.waitForEvent('download'), press(tab, 'Download')]);
   const events = readFileSync(await download.path(), 'utf8')
     .trim()
@@ -212,11 +255,11 @@ test('a sink is tested, paused and resumed, and shows its error', async () => {
   const tab = await open('sinks');
   const sinks = part(tab, 'Sinks');
   await sees(part(tab, 'Bridges').getByRole('row', { name: /cloud/ }), /^connected/);
-  await press(tab, 'Test');
+  await press(sinks, 'Test');
   await press(tab, 'Send');
-  await sees(tab, 'the target said');
+  await sees(tab, 'Test succeeded');
   assert.deepEqual(plant.target.bodies, ['{"test": true}']);
-  await press(tab, 'Pause');
+  await press(sinks, 'Pause');
   await sees(sinks, 'paused');
   plant.target.status = 503;
   await publisher.publishAsync('alarms/fire', 'hall 1', { qos: 1 });
@@ -225,7 +268,7 @@ test('a sink is tested, paused and resumed, and shows its error', async () => {
   await sees(sinks, 'failing');
   await sees(sinks, /answer.*503|503 /);
   plant.target.status = 200;
-  await sees(sinks, 'passing');
+  await sees(sinks, 'running');
 });
 
 test('a blocked message is skipped, then replayed or purged', async () => {
@@ -249,13 +292,25 @@ test('a blocked message is skipped, then replayed or purged', async () => {
   await sees(tab, 'Dead letters deleted: 1.');
   await press(tab, 'Replay all');
   await sees(tab, 'Dead letters replayed: 1.');
-  await sees(tab, 'There are no dead letters.');
+  await sees(tab, 'No dead letters.');
 });
+
+managementTests(plant, open);
 
 test('who may only read sees no payload, and no button that would be refused', async () => {
   const tab = await open('', { role: 'read' });
-  const pages = { [pageOf(MARKUP)]: 'plant/json', [pageOf('v5')]: 'listener tcp', topics: /^plant/, sinks: 'cloud' };
-  const harmless = /Dark|Log out|Explain|Reload|plant/;
+  const pages = {
+    [pageOf(MARKUP)]: 'plant/json',
+    [pageOf('v5')]: 'listener tcp',
+    topics: /^plant/,
+    sinks: 'cloud',
+    users: 'password file',
+    groups: 'Members',
+    acl: 'Global rules',
+    bans: 'No active bans',
+    'sink?name=alarms': 'Read-only',
+  };
+  const harmless = /Theme|Search|Check|Next|Previous|fleet|Log out|Explain|Reload|plant/;
   for (const [page, text] of Object.entries(pages)) {
     await tab.goto(`${plant.url}/#/${page}`);
     await sees(tab, text);
@@ -280,8 +335,12 @@ for (const [colorScheme, width] of [
       [pageOf(MARKUP)]: 'plant/json',
       topics: /^plant/,
       'explain?client=v5&topic=a': 'stops here',
-      trace: 'Not listening',
+      trace: 'Stopped',
       sinks: 'cloud',
+      sink: 'postgres.url',
+      users: 'password file',
+      'acl?group=presses': 'Conditions',
+      tokens: 'No API tokens',
     };
     for (const [page, text] of Object.entries(pages)) {
       await tab.goto(`${plant.url}/#/${page}`);
@@ -291,7 +350,7 @@ for (const [colorScheme, width] of [
     }
     const background = () => tab.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
     const former = await background();
-    await press(tab, 'Dark / light');
+    await press(tab, 'Theme');
     assert.notEqual(await background(), former);
   });
 }
@@ -327,6 +386,7 @@ test('each route answers as the OpenAPI document says', async () => {
     'ClusterService_MoveLeader 409',
     'ClusterService_RemoveNode 404',
     'ClusterService_RetireNode 404',
+    'LoginService_LogIn 409',
     'MaintenanceService_Backup 400',
     'SinkService_GetDeadLetter 404',
     'SinkService_GetSinkSchema 404',
@@ -344,7 +404,7 @@ test(`${CROWD} clients are paged, searched and sorted`, async () => {
   console.log(`the next page of ${CROWD} clients came after ${Date.now() - begin} ms`);
   await press(tab, 'Previous');
   await sees(tab, crowdId(0));
-  await tab.getByRole('textbox', { name: 'Client id' }).fill(crowdId(CROWD - 1).slice(3));
+  await tab.getByRole('textbox', { name: 'Client ID' }).fill(crowdId(CROWD - 1).slice(3));
   await press(tab, 'Search');
   await sees(tab, crowdId(CROWD - 1));
   await tab.goto(`${plant.url}/#/clients?sort=queue`);
@@ -355,11 +415,14 @@ test('a node that is killed shows; so does the end of the one that serves the pa
   const tab = await open('');
   await sees(tab, '3 of 3');
   plant.kill(plant.nodes[2]);
-  await sees(tab, 'What is wrong now');
+  await sees(tab, 'Needs attention');
   await sees(tab, '2 of 3');
-  await sees(tab.getByRole('row', { name: /n3/ }), 'unreachable');
+  await sees(part(tab, 'Degraded shards'), 'n3 (down)');
+  await sees(part(tab, 'Nodes').getByRole('row', { name: /n3/ }), 'unreachable');
   await assertAccessible(tab);
   plant.kill(plant.nodes[0]);
   await sees(tab.getByRole('alert'), 'this node does not answer');
-  await sees(await open('', { url: plant.nodes[1].url }), 'reaches no majority');
+  const survivor = await open('', { url: plant.nodes[1].url });
+  await sees(survivor, 'No quorum: this node');
+  await sees(survivor, 'Shards without quorum: 6');
 });

@@ -56,6 +56,54 @@ const REQUESTS = {
   SinkService_SkipSinkMessages: { name: 'alarms', queue: '$sink/alarms/0' },
 };
 
+const sinkOf = (plant) => ({ topics: 'unused', 'http.url': plant.target.url });
+const bridgeOf = (plant) => ({ topics: 'unused out 1 "" far/', remotes: `${plant.host}:${plant.nodes[1].port}` });
+
+/** Requests about the objects named kept, rest and rpc; `body` is for routes whose body is one field. */
+function managementRequests(plant) {
+  const kept = { name: 'kept' };
+  const connector = (kind, path, config) => ({
+    [`get_${path}_name`]: kept,
+    [`put_${path}_name`]: { ...kept, body: config },
+    [`patch_${path}_name`]: { ...kept, body: config },
+    [`delete_${path}_name`]: { ...kept, dryRun: true },
+    ...Object.fromEntries(['test', 'pause', 'resume'].map((verb) => [`post_${path}_name_${verb}`, kept])),
+    ...Object.fromEntries(['Get', 'Check', 'Pause', 'Resume'].map((verb) => [`ConnectorService_${verb}${kind}`, kept])),
+    [`ConnectorService_Put${kind}`]: { ...kept, config },
+    [`ConnectorService_Patch${kind}`]: { ...kept, config },
+    [`ConnectorService_Delete${kind}`]: { ...kept, dryRun: true },
+  });
+  return {
+    ...connector('Sink', 'sinks', sinkOf(plant)),
+    ...connector('Bridge', 'bridges', bridgeOf(plant)),
+    post_tokens: { name: 'rest', role: 'read' },
+    put_tokens_name: { name: 'rest', role: 'operate' },
+    delete_tokens_name: { name: 'rest' },
+    TokenService_CreateToken: { name: 'rpc', role: 'read' },
+    TokenService_PutToken: { name: 'rpc', role: 'operate' },
+    TokenService_RevokeToken: { name: 'rpc' },
+    post_users: { name: 'rest', generateSecret: true },
+    get_users_name: kept,
+    put_users_name: kept,
+    patch_users_name: { ...kept, description: 'rest' },
+    post_users_name_password: { ...kept, generateSecret: true },
+    post_users_import: { body: 'name\nimported', generateSecrets: true },
+    UserService_CreateUser: { name: 'rpc', generateSecret: true },
+    UserService_GetUser: kept,
+    UserService_PutUser: kept,
+    UserService_UpdateUser: { ...kept, description: 'rpc' },
+    UserService_RotatePassword: { ...kept, generateSecret: true },
+    UserService_ImportUsers: { data: btoa('name\nimported') },
+    get_groups_name: kept,
+    put_groups_name: kept,
+    delete_groups_name: { ...kept, dryRun: true },
+    GroupService_GetGroup: kept,
+    GroupService_PutGroup: kept,
+    GroupService_DeleteGroup: { ...kept, dryRun: true },
+    get_acl_check: REQUESTS.AclService_CheckAcl,
+  };
+}
+
 /** @returns the operations that were refused, each with a Problem */
 export async function checkDocument(plant) {
   for (const id of ['api-1', 'api-2', 'api-3']) {
@@ -65,6 +113,10 @@ export async function checkDocument(plant) {
   }
   await plant.call('BanService/AddBan', { ban: { kind: 'CLIENT', value: 'api-9' } });
   await plant.call('UserService/AddUser', { name: 'api', password: btoa('a long secret') });
+  await plant.call('UserService/CreateUser', { name: 'kept', generateSecret: true });
+  await plant.call('GroupService/PutGroup', { name: 'kept' });
+  await plant.call('ConnectorService/PutSink', { name: 'kept', config: sinkOf(plant) });
+  await plant.call('ConnectorService/PutBridge', { name: 'kept', config: bridgeOf(plant) });
 
   const { paths, components } = await (await plant.fetch('/api/v1/openapi.json')).json();
   // A field that the document lacks is a fault, too.
@@ -90,18 +142,16 @@ export async function checkDocument(plant) {
   return refused;
 }
 
-function send(plant, path, verb, { operationId, parameters, requestBody }, check) {
-  const request = REQUESTS[operationId] ?? {};
+function send(plant, path, verb, { operationId, parameters = [], requestBody }, check) {
+  const request = { ...REQUESTS, ...managementRequests(plant) }[operationId] ?? {};
   const method = verb.toUpperCase();
-  if (requestBody?.content['application/json']) {
-    check(operationId, requestBody.content['application/json'].schema, request);
-    return plant.fetch(path, { method, body: JSON.stringify(request) });
-  }
   const query = parameters.filter((each) => each.in === 'query' && each.name in request);
   const url = path.replace(/\{(\w+)\}/, (_, name) => encodeURIComponent(request[name]));
+  const json = requestBody?.content['application/json'];
+  if (json?.schema.$ref) check(operationId, json.schema, request);
   return plant.fetch(`${url}?${new URLSearchParams(query.map(({ name }) => [name, request[name]]))}`, {
     method,
-    body: requestBody && 'payload',
+    body: json ? JSON.stringify(request.body ?? request) : requestBody && (request.body ?? 'payload'),
   });
 }
 

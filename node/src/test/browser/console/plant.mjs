@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import mqtt from 'mqtt';
 import { launch } from '../chromium.mjs';
 
-const LAUNCHER = fileURLToPath(new URL('../../../../target/carillon/bin/carillon-cluster', import.meta.url));
+const BIN = fileURLToPath(new URL('../../../../target/carillon/bin', import.meta.url));
 /** Options of Java with which nodes that live for a minute take least processor time. */
 const SHORT_LIFE = '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC';
 const ROLES = ['read', 'operate', 'admin'];
@@ -19,13 +19,14 @@ export const tokenOf = (role) => `token-of-${role}`;
 
 export class Plant {
   /** An address of its own, so that the nodes' fixed ports are free. */
-  host = `127.${randomInt(200, 250)}.${randomInt(256)}.${randomInt(1, 255)}`;
+  host = process.env.CONSOLE_HOST ?? `127.${randomInt(200, 250)}.${randomInt(256)}.${randomInt(1, 255)}`;
   folder = mkdtempSync(join(tmpdir(), 'carillon-console-'));
   /** What the sink's web service answers, and has got. */
   target = { status: 200, bodies: [] };
   #clients = [];
   #service = createServer(async (request, response) => {
     this.target.bodies.push(Buffer.concat(await request.toArray()).toString());
+    this.target.headers = request.headers;
     response.writeHead(this.target.status).end();
   });
   #launcher;
@@ -35,7 +36,7 @@ export class Plant {
     const digest = (role) => createHash('sha256').update(tokenOf(role)).digest('hex');
     writeFileSync(join(this.folder, 'tokens'), ROLES.map((role) => `${role}-token ${role} ${digest(role)}\n`).join(''));
     writeFileSync(join(this.folder, 'users'), '');
-    const target = `${this.host}:${this.#service.address().port}`;
+    this.target.url = `http://${this.host}:${this.#service.address().port}/alarms`;
     const settings = [
       `admin.tokens=${join(this.folder, 'tokens')}`,
       `auth.passwords.file=${join(this.folder, 'users')}`,
@@ -47,21 +48,12 @@ export class Plant {
       `listeners.sensors.bind=${this.host}:0`,
       'sinks.alarms.topics=alarms/#',
       'sinks.alarms.maxRetryDelay=1s',
-      `sinks.alarms.http.url=http://${target}/alarms`,
+      `sinks.alarms.http.url=${this.target.url}`,
       `bridges.cloud.remotes=${this.host}:1885`, // the cluster's own third node
       'bridges.cloud.topics=export/# out 1 "" cloud/',
     ];
     const options = ['--base-dir', this.folder, '--host', this.host, ...settings.flatMap((each) => ['--set', each])];
-    const env = { ...process.env, CARILLON_JAVA_OPTS: SHORT_LIFE };
-    this.#launcher = spawn(LAUNCHER, options, { env, stdio: ['ignore', 'pipe', 'inherit'] });
-    let said = '';
-    await new Promise((resolve, reject) => {
-      this.#launcher.on('exit', () => reject(new Error(`the cluster did not start: ${said}`)));
-      this.#launcher.stdout.on('data', (text) => {
-        said += text;
-        if (said.includes('carillon-cluster ready')) resolve();
-      });
-    });
+    const said = await this.#launch('carillon-cluster', options);
     this.nodes = [...said.matchAll(/^(n\d) is ready: MQTT at \S+:(\d+), process (\d+), log (.*)$/gm)].map(
       ([, name, port, pid, log]) => {
         const ready = /carillon ready.*/.exec(readFileSync(log, 'utf8'))[0];
@@ -70,8 +62,37 @@ export class Plant {
       },
     );
     this.url = this.nodes[0].url;
-    this.browser = await launch(process.env.CHROMIUM ?? '/usr/bin/chromium');
     return this;
+  }
+
+  /** One node; only its addresses and data directory differ from the defaults. */
+  async startStandalone() {
+    const binds = { 'listeners.tcp': 1883, http: 0, admin: 0, 'admin.http': 8480 };
+    const settings = [
+      `node.dataDir=${this.folder}`,
+      ...Object.entries(binds).map(([key, port]) => `${key}.bind=${this.host}:${port}`),
+    ];
+    await this.#launch(
+      'carillon',
+      settings.flatMap((each) => ['--set', each]),
+    );
+    this.url = `http://${this.host}:8480`;
+    this.nodes = [{ port: 1883, pid: this.#launcher.pid }];
+  }
+
+  async #launch(program, options) {
+    const env = { ...process.env, CARILLON_JAVA_OPTS: SHORT_LIFE };
+    this.#launcher = spawn(join(BIN, program), options, { env, stdio: ['ignore', 'pipe', 'inherit'] });
+    let output = '';
+    await new Promise((resolve, reject) => {
+      this.#launcher.on('exit', () => reject(new Error(`${program} did not start: ${output}`)));
+      this.#launcher.stdout.on('data', (text) => {
+        output += text;
+        if (output.includes(`${program} ready`)) resolve();
+      });
+    });
+    this.browser = await launch(process.env.CHROMIUM ?? '/usr/bin/chromium');
+    return output;
   }
 
   /** A client of MQTT 5.0, unless the options say otherwise. */

@@ -1,9 +1,10 @@
-// Draws the README's pictures: the console of three nodes with some clients at work.
+// Draws the manual's images: the console of three nodes with some clients at work.
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Plant } from './plant.mjs';
+import { fill, press } from './steps.mjs';
 
-const FOLDER = new URL('../../../../../api-grpc/screenshots/', import.meta.url);
+const FOLDER = new URL('../../../../docs/images/', import.meta.url);
 
 /** How long the charts get to fill; they have room for 900. */
 const SECONDS = Number(process.argv[2] ?? 180);
@@ -17,6 +18,7 @@ async function draw(name, page, text, { prepare, ...options } = {}) {
   await prepare?.(tab);
   await tab.getByText(text).first().waitFor();
   await tab.screenshot({ path: fileURLToPath(new URL(`${name}.png`, FOLDER)) });
+  await tab.close();
 }
 
 try {
@@ -32,12 +34,12 @@ try {
   const presses = [];
   for (let second = 0; second < SECONDS; second++) {
     if (presses.length < 60) presses.push(await plant.connect(`press-${presses.length}`, { node: second % 3 }));
-    for (const [i, press] of presses.entries()) {
-      if (Math.random() < 0.9) press.publish(topicOf(i), reading(), { qos: 1, retain: true });
+    for (const [i, device] of presses.entries()) {
+      if (Math.random() < 0.9) device.publish(topicOf(i), reading(), { qos: 1, retain: true });
     }
     await pause(1000);
   }
-  await draw('overview', '', 'All is well');
+  await draw('overview', '', 'Healthy');
   await draw('explain', `explain?client=hall-display&topic=${topicOf(1)}&publisher=press-1`, 'stops here', {
     viewport: { width: 1280, height: 1000 },
   });
@@ -45,13 +47,37 @@ try {
     colorScheme: 'dark',
     viewport: { width: 1280, height: 1000 },
   });
-  await draw('topics', 'topics', 'celsius', {
+  await draw('topics', 'topics', 'Last message', {
     colorScheme: 'dark',
     viewport: { width: 1280, height: 1000 },
     async prepare(tab) {
-      for (const name of [/^plant/, /^hall-2/, /^press-1 /, /^temperature/])
+      await tab.getByText('Live topics:').waitFor();
+      for (const level of ['temperature', 'oil', 'coolant'])
+        await presses[1].publishAsync(topicOf(1).replace('temperature', level), reading(), { qos: 1 });
+      for (const name of [/^plant/, /^hall-2/, /^press-1$/, /^temperature/])
         await tab.getByRole('button', { name }).click();
     },
+  });
+  for (let i = 1; i <= 6; i++)
+    await plant.call('UserService/CreateUser', {
+      name: `press-${i}`,
+      generateSecret: true,
+      groups: ['presses'],
+      description: `Hall ${1 + (i % 3)}`,
+      disabled: i === 4,
+    });
+  const viewport = { width: 1280, height: 640 };
+  await draw('users', 'users', 'press-6', { viewport });
+  await draw('acl', 'acl', 'would lose access', {
+    async prepare(tab) {
+      await press(tab, 'Add rule');
+      await fill(tab, { Effect: ['deny'], Action: ['subscribe'], 'Topic filters': 'plant/#' });
+      await press(tab, 'Dry run and save');
+    },
+  });
+  await draw('sink', 'sink', 'Advanced', {
+    viewport,
+    prepare: (tab) => fill(tab, { Name: 'history', topics: 'plant/#' }),
   });
 } finally {
   await plant.close();

@@ -10,6 +10,7 @@ function type(schema) {
   if (schema.$ref) return typeName(schema.$ref);
   if (schema.enum) return schema.enum.map((each) => `'${each}'`).join(' | ');
   if (schema.items) return `(${type(schema.items)})[]`;
+  if (schema.additionalProperties === true) return 'object';
   if (schema.additionalProperties) return `Record<string, ${type(schema.additionalProperties)}>`;
   if (!schema.properties) return schema.type === 'integer' ? 'number' : schema.type;
   // Answers have all fields but messages, times and durations.

@@ -24,15 +24,15 @@ import java.util.stream.Stream;
 import org.postgresql.util.PSQLException;
 
 /** PostgreSQL with the database {@code iot} of the user {@code carillon}, by TLS or without. */
-final class PostgresServer implements AutoCloseable {
-    static final String PASSWORD = "pass 'word'";
+public final class PostgresServer implements AutoCloseable {
+    public static final String PASSWORD = "pass 'word'";
 
     private final int port = FreePorts.next();
     private final Path folder;
     private final Path authority;
     private final Server server;
 
-    PostgresServer() throws IOException, SQLException {
+    public PostgresServer() throws IOException, SQLException {
         // Not below a test's own folder, which only its owner may enter.
         folder = Files.createTempDirectory("carillon-postgres");
         Pki pki = new Pki(folder, List.of("127.0.0.1"));
@@ -142,7 +142,7 @@ final class PostgresServer implements AutoCloseable {
         crash();
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
@@ -150,7 +150,7 @@ final class PostgresServer implements AutoCloseable {
         return authority;
     }
 
-    static String url(int port) {
+    public static String url(int port) {
         return "postgresql://carillon@127.0.0.1:" + port + "/iot";
     }
 
@@ -178,7 +178,7 @@ final class PostgresServer implements AutoCloseable {
         return rows;
     }
 
-    void awaitRows(String query, String... expected) {
+    public void awaitRows(String query, String... expected) {
         await().atMost(Server.PATIENCE)
                 .ignoreException(PSQLException.class)
                 .untilAsserted(() -> assertEquals(List.of(expected), sql(query)));

@@ -2,6 +2,7 @@ package io.carillon.admin.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.sink.PostgresServer;
 import io.carillon.testing.InstalledProgram;
 import io.carillon.testing.WithOwnNodes;
 import java.nio.file.Files;
@@ -35,6 +36,20 @@ final class ConsoleIT {
     @Tag("soak")
     void passesWithAHundredThousandClients() throws Exception {
         run("test", Map.of("CROWD", "100000"));
+    }
+
+    @Test
+    void aNewUserSecuresTheBrokerAndAddsADeviceAndASink() throws Exception {
+        try (PostgresServer postgres = new PostgresServer()) {
+            String url = PostgresServer.url(postgres.port());
+            run(
+                    "first-run",
+                    Map.of("POSTGRES_URL", url, "POSTGRES_PASSWORD", PostgresServer.PASSWORD));
+            postgres.awaitRows(
+                    "SELECT topic, convert_from(payload, 'UTF8') FROM mqtt_messages ORDER BY topic",
+                    "carillon/test|{\"test\": true}",
+                    "devices/press-1/celsius|61.5");
+        }
     }
 
     private void run(String script, Map<String, String> variables) throws Exception {

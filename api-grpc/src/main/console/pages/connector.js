@@ -1,0 +1,143 @@
+// Creates, edits and deletes a sink or bridge.
+/** @import { Connector, ConnectorKey } from 'carillon' */
+/** @import { View } from '../view.js' */
+
+import { call, may } from '../api.js';
+import { ask } from '../parts/dialog.js';
+import { name } from '../parts/format.js';
+import { checkbox, choice, field, valuesOf } from '../parts/forms.js';
+import { heading, row } from '../parts/layout.js';
+import { readSettings, settingAt, settingField } from '../parts/settings.js';
+import { html } from '../toolkit.js';
+
+/** @typedef {'Sink' | 'Bridge'} Kind */
+
+const TARGETS = { PostgreSQL: 'postgres', Kafka: 'kafka', HTTP: 'http' };
+/** Always shown; other keys are under "Advanced" unless they are set. */
+const BASIC = [
+  'remotes',
+  'topics',
+  'postgres.url',
+  'postgres.table',
+  'kafka.servers',
+  'kafka.topic',
+  'http.url',
+  'user',
+  'userName',
+  'password',
+];
+
+/**
+ * @param {View} view
+ * @param {Kind} kind
+ */
+export function connector(view, kind) {
+  const id = view.param('name');
+  view.show(() => heading(kind));
+  // Loaded once: saving must compare with the revision that the form shows.
+  view.act(async () => {
+    const { sinkKeys, bridgeKeys } = await call('ConnectorService/ListConnectorKeys');
+    const stored = id ? await call(`ConnectorService/Get${kind}`, { name: id }) : undefined;
+    view.show(editor(view, kind, kind === 'Sink' ? sinkKeys : bridgeKeys, stored));
+  });
+}
+
+/**
+ * @param {View} view
+ * @param {Kind} kind
+ * @param {ConnectorKey[]} keys
+ * @param {Connector | undefined} stored
+ */
+function editor(view, kind, keys, stored) {
+  const editable = may(`ConnectorService/Put${kind}`) && !stored?.readOnly;
+  const isSet = (path = '') => settingAt(stored?.config, path) !== undefined;
+  let target = Object.values(TARGETS).find(isSet) ?? 'postgres';
+  const basic = new Set([
+    ...BASIC.flatMap((path) => keys.filter((key) => key.path === path)),
+    ...keys.filter((key) => isSet(key.path)),
+  ]);
+  const advanced = keys.filter((key) => !basic.has(key));
+  const values = () => valuesOf(/** @type {HTMLFormElement} */ (view.element.querySelector('form')));
+  const draft = () => ({
+    name: stored?.name ?? values()('name'),
+    config: readSettings(keys, values(), stored?.config),
+  });
+
+  /** @param {Event} event */
+  function save(event) {
+    event.preventDefault();
+    view.act(async () => {
+      const { pendingNodes } = await call(`ConnectorService/Put${kind}`, {
+        ...draft(),
+        ifRevision: stored?.revision ?? '0',
+      });
+      view.leave(
+        '#/sinks',
+        `${kind} saved.${pendingNodes.length ? ` Not yet applied on ${pendingNodes.join(', ')}.` : ''}`,
+      );
+    });
+  }
+  const remove = () =>
+    ask(
+      'Delete',
+      html`Permanently delete ${name(stored?.name ?? '')}?`,
+      [checkbox('Also discard queued messages and dead letters', 'force')],
+      async (get) => {
+        await call(`ConnectorService/Delete${kind}`, {
+          name: stored?.name,
+          ifRevision: stored?.revision,
+          force: !!get('force'),
+        });
+        view.leave('#/sinks', `${kind} deleted.`);
+      },
+    );
+  function retarget() {
+    target = values()('target');
+    view.draw();
+  }
+  /** @param {ConnectorKey} key */
+  const input = (key) =>
+    Object.values(TARGETS).some((each) => each !== target && key.path.startsWith(`${each}.`))
+      ? ''
+      : settingField(key, stored?.config);
+  const buttons = row(
+    html`<button class="primary">Save</button>`,
+    view.button('Test', `ConnectorService/Check${kind}`, async () => testConnector(kind, draft())),
+    stored && view.button('Delete', `ConnectorService/Delete${kind}`, remove),
+    html`<a href="#/sinks">Cancel</a>`,
+  );
+
+  return () => html`<h1>${stored ? html`${kind} ${name(stored.name)}` : `Add ${kind.toLowerCase()}`}</h1>
+    ${stored?.readOnly ? html`<p class="notice warn">Read-only: it is defined in the node’s configuration.</p>` : ''}
+    <section>
+      <form @submit=${save}>
+        <fieldset ?disabled=${!editable}>
+          <div class="settings">
+            ${stored ? '' : html`<div>${field('Name', 'name', { required: true })}</div>`}
+            ${kind === 'Sink' ? html`<div @change=${retarget}>${choice('Target', 'target', TARGETS, target)}</div>` : ''}
+            ${[...basic].map(input)}
+          </div>
+          <details><summary>Advanced</summary><div class="settings">${advanced.map(input)}</div></details>
+        </fieldset>
+        ${editable ? buttons : ''}
+      </form>
+    </section>`;
+}
+
+/**
+ * @param {Kind} kind
+ * @param {{ name: string, config?: object }} definition the stored one if it has no config
+ */
+export async function testConnector(kind, definition) {
+  const message = [
+    field('Topic', 'topic', { value: 'carillon/test', required: true }),
+    field('Payload', 'payload', { value: '{"test": true}' }),
+  ];
+  const result =
+    kind === 'Bridge'
+      ? await call('ConnectorService/CheckBridge', definition)
+      : await ask('Send', 'Write one test message to the target, bypassing the queue?', message, (get) =>
+          call('ConnectorService/CheckSink', { ...definition, topic: get('topic'), payload: get('payload') }),
+        );
+  return result && `Test succeeded in ${result.millis} ms: ${result.answer}`;
+}

@@ -1,0 +1,79 @@
+/** @import { User } from 'carillon' */
+/** @import { View } from '../view.js' */
+
+import { call, may } from '../api.js';
+import { address, badge, expiry, name, rulesLink, visible } from '../parts/format.js';
+import { choice, field, form, pattern } from '../parts/forms.js';
+import { heading, missing, row, table } from '../parts/layout.js';
+import { Pager } from '../parts/pager.js';
+import { addUser, deleteUser, editUser, rotatePassword, toggleUser } from '../parts/user-actions.js';
+import { html } from '../toolkit.js';
+
+/** @param {View} view */
+export function users(view) {
+  const state = view.param('state');
+  const filter = {
+    name: pattern(view.param('name')),
+    group: view.param('group'),
+    disabled: state ? state === 'disabled' : undefined,
+  };
+  const pager = new Pager(
+    view,
+    (paging) => call('UserService/ListUsers', { ...filter, ...paging }),
+    (page) => page.users,
+  );
+  const fields = [
+    field('User', 'name', { value: view.param('name'), hint: 'substring, or sensor-*' }),
+    field('Group', 'group', { value: filter.group }),
+    choice('State', 'state', { any: '', enabled: 'enabled', disabled: 'disabled' }, state),
+  ];
+  const search = form('Search', fields, (get) => {
+    const next = address('users', { name: get('name'), group: get('group'), state: get('state') });
+    if (next === location.hash) pager.turn();
+    location.hash = next;
+  });
+  /** @param {User} user */
+  const actions = (user) =>
+    row(
+      view.button('Edit', 'UserService/UpdateUser', () => editUser(user)),
+      view.button('Rotate', 'UserService/RotatePassword', () => rotatePassword(user)),
+      view.button(user.disabled ? 'Enable' : 'Disable', 'UserService/UpdateUser', () => toggleUser(user)),
+      view.button('Delete', 'UserService/RemoveUser', () => deleteUser(user)),
+    );
+  /** @type {Record<string, (user: User) => unknown>} */
+  const columns = {
+    User: (each) =>
+      html`<a href=${address('clients', { user: each.name })} title="Show its clients">${name(each.name)}</a>`,
+    State: (each) => (each.disabled ? badge('bad', 'disabled') : badge('good', 'enabled')),
+    Credentials: describeCredentials,
+    Groups: (each) =>
+      row(...each.groups.map((group) => html`<a href=${address('acl', { group })}>${visible(group)}</a>`)),
+    Description: (each) => visible(each.description),
+    ACL: (each) => rulesLink({ user: each.name }, each.rules.length),
+    ...(may('UserService/UpdateUser') && { Actions: actions }),
+  };
+  const title = heading(
+    'Users',
+    html`<a class="button" href="#/groups">Groups</a>`,
+    may('UserService/ImportUsers') ? html`<a class="button" href="#/user-import">Import</a>` : '',
+    view.button('Add user', 'UserService/CreateUser', addUser),
+  );
+  view.show(
+    () => html`${title}
+    <section>
+      ${search} ${missing(pager.page)} ${table('Users', pager.page?.users, columns, 'No users found.')} ${pager.controls()}
+    </section>`,
+  );
+  view.load(pager.reload);
+}
+
+/** @param {User} user */
+const describeCredentials = ({ hashes, storedPassword, overlapEnds, missingAt }) =>
+  [
+    hashes.map((each) => (each === 'secret' ? 'generated secret' : each)).join(', ') || 'none',
+    hashes.length && !storedPassword && 'in the password file',
+    overlapEnds && `previous one valid until ${expiry(overlapEnds)}`,
+    missingAt.length && `missing on ${missingAt.join(', ')}`,
+  ]
+    .filter(Boolean)
+    .join('; ');

@@ -1,0 +1,46 @@
+// Dry runs of changes that can take access away from connected clients.
+/** @import { AccessImpact } from 'carillon' */
+import { html } from '../toolkit.js';
+import { ask } from './dialog.js';
+import { count, name, visible } from './format.js';
+import { missing, table } from './layout.js';
+
+/** @typedef {{ laggingNodes: string[], impact?: AccessImpact, warnings?: string[] }} Change */
+
+/**
+ * @param {string} message
+ * @param {Change} change
+ */
+export const committed = (message, { laggingNodes }) =>
+  laggingNodes.length ? `${message} Not yet applied on ${laggingNodes.join(', ')}.` : message;
+
+/**
+ * Shows the result of a dry run, and makes the change if the user confirms it.
+ * @param {unknown} question
+ * @param {(dryRun: boolean) => Promise<Change>} change
+ * @param {string} success
+ */
+export async function reviewChange(question, change, success) {
+  const { impact, warnings } = await change(true);
+  const affected = Number(impact?.clients ?? 0);
+  const losses = table(
+    'Affected clients',
+    impact?.losses ?? [],
+    {
+      Client: (each) => name(each.clientId),
+      User: (each) => name(each.user),
+      Loses: (each) => each.action,
+      Topic: (each) => name(each.topic),
+      'Denied by': (each) => visible(each.by),
+    },
+    '',
+  );
+  const verdict = affected
+    ? `Connected clients that would lose access: ${count(affected)}.`
+    : 'No connected client would lose access.';
+  const report = html`<h2>${question}</h2>
+    ${warnings?.map((each) => html`<p class="notice warn">${visible(each)}</p>`)}
+    ${missing({ missingNodes: impact?.incompleteNodes ?? [] })}
+    <p class="notice ${affected ? 'warn' : 'good'}">Dry run: ${verdict}</p>${losses}`;
+  return ask('Apply', report, [], async () => committed(success, await change(false)));
+}

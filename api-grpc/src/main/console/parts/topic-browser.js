@@ -1,0 +1,108 @@
+// The topic tree with its search, beside the selected topic.
+/** @import { Message } from 'carillon' */
+/** @import { View } from '../view.js' */
+/** @import { LastValue } from './live-topics.js' */
+
+import { call, seesPayloads } from '../api.js';
+import { html } from '../toolkit.js';
+import { ask } from './dialog.js';
+import { bytes, clientLink, clock, count, expiry, name, visible } from './format.js';
+import { button, field, form } from './forms.js';
+import { facts, row, section } from './layout.js';
+import { LiveTopics } from './live-topics.js';
+import { Payloads } from './payload.js';
+import { TopicLevel } from './topic-tree.js';
+
+/** @param {View} view */
+export function topicBrowser(view) {
+  const payloads = new Payloads(() => view.draw());
+  const live = new LiveTopics(view);
+  const tree = { view, live, selected: '', select };
+  const root = new TopicLevel(tree);
+  let shown = root;
+  /**
+   * Null while it loads.
+   * @type {Message | undefined | null}
+   */
+  let retained;
+
+  /** @param {string} topic */
+  function select(topic) {
+    tree.selected = topic;
+    retained = null;
+    view.act(loadSelected);
+    view.element.querySelector('.browser')?.scrollIntoView({ block: 'nearest' });
+  }
+  async function loadSelected() {
+    const filter = tree.selected;
+    if (!filter) return;
+    const { messages } = await call('MessageService/ListRetained', { filter, payloads: seesPayloads() });
+    if (filter === tree.selected) retained = messages[0];
+  }
+  /** @param {string} topic */
+  const remove = (topic) =>
+    ask('Delete', html`Delete the retained message of ${name(topic)}?`, [], async () => {
+      await call('MessageService/Publish', { topic, qos: 1, retain: true });
+      await shown.reload();
+      return 'Retained message deleted.';
+    });
+  /** @param {string} topic */
+  async function measure(topic) {
+    const sum = await call('MessageService/SumRetained', { filter: `${topic}/#` });
+    return `Retained messages in ${visible(topic)}/#: ${count(sum.messages)} (${bytes(sum.bytes)}).`;
+  }
+
+  /**
+   * @param {string} title
+   * @param {Message} message
+   * @param {LastValue} [last]
+   */
+  function describe(title, message, last) {
+    const all = facts({
+      Received: last && `${clock(last.time)} (${count(last.messages)} while watching)`,
+      Publisher: message.publisher && clientLink(message.publisher),
+      QoS: message.qos,
+      Size: bytes(message.payloadBytes),
+      'Content type': message.contentType && name(message.contentType),
+      Expires: message.expires && expiry(message.expires),
+      'User properties': message.userProperties.length
+        ? message.userProperties.map((p) => html`${name(p.name)}: ${name(p.value)}<br>`)
+        : '',
+    });
+    return html`<h3>${title}</h3>${seesPayloads() ? payloads.show(message.payload, message.payloadBytes) : ''}${all}`;
+  }
+  /** @param {string} topic */
+  function details(topic) {
+    if (!topic) return html`<p class="quiet">Select a topic.</p>`;
+    const last = live.values.get(topic);
+    return [
+      html`<p>${name(topic)}</p>`,
+      last && describe('Last message', last.message, last),
+      retained
+        ? describe('Retained message', retained)
+        : html`<p class="quiet">${retained === null ? 'Loading…' : 'No retained message.'}</p>`,
+      row(
+        seesPayloads() && (last || retained) ? payloads.chooser() : '',
+        view.button('Subtree size', 'MessageService/SumRetained', () => measure(topic)),
+        retained && view.button('Delete', 'MessageService/Publish', () => remove(topic)),
+      ),
+    ];
+  }
+
+  const reload = () => view.act(() => shown.reload());
+  const search = form(
+    'Search',
+    [
+      field('Search topics', 'search', { type: 'search', hint: 'text, or a filter with + or #' }),
+      button('Reload', reload),
+    ],
+    (get) => {
+      shown = get('search') ? new TopicLevel(tree, '', get('search')) : root;
+      reload();
+    },
+  );
+  reload();
+  view.poll(3000, loadSelected);
+  return () => html`<section class="columns"><div>${search}</div>${live.controls()}</section>
+    <div class="columns browser">${section('Topic tree', shown.render())}${section('Message', details(tree.selected))}</div>`;
+}

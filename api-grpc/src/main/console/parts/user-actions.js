@@ -1,0 +1,106 @@
+// The dialogs that change a user.
+/** @import { PutUserResponse, User } from 'carillon' */
+/** @import { Values } from './forms.js' */
+
+import { call } from '../api.js';
+import { html } from '../toolkit.js';
+import { ask, showSecret } from './dialog.js';
+import { name } from './format.js';
+import { checkbox, choice, field, items } from './forms.js';
+import { committed, reviewChange } from './impact.js';
+
+const CREDENTIALS = { 'generated secret (for devices)': 'secret', password: 'password' };
+const OVERLAPS = { 'no overlap': '', '1 hour': '3600s', '1 day': '86400s', '1 week': '604800s', '30 days': '2592000s' };
+
+const passwordFields = html`<div class="row if-password">
+  ${field('New password', 'password', { type: 'password', complete: 'new-password' })}
+  ${checkbox('Also allow SCRAM authentication', 'scram')}
+</div>`;
+
+/** @param {User} [user] */
+const attributeFields = (user) => [
+  field('Groups', 'groups', { value: user?.groups.join(', '), hint: 'comma-separated' }),
+  field('Description', 'description', { value: user?.description }),
+];
+
+/** @param {Values} get */
+function credentials(get) {
+  if (get('credentials') !== 'password') return { generateSecret: get('credentials') === 'secret' };
+  if (!get('password')) throw new Error('Enter a password, or choose a generated secret.');
+  return { password: get('password'), scram: !!get('scram') };
+}
+
+/**
+ * @param {string} message
+ * @param {PutUserResponse | undefined} result
+ */
+function report(message, result) {
+  if (result?.secret) showSecret(html`MQTT password of ${name(result.user?.name ?? '')}`, result.secret);
+  return result && committed(message, result);
+}
+
+export async function addUser() {
+  const fields = [
+    field('Name', 'name', { required: true }),
+    choice('Credentials', 'credentials', { ...CREDENTIALS, 'none (certificate or JWT)': '' }),
+    passwordFields,
+    ...attributeFields(),
+  ];
+  const result = await ask('Create', 'Add a user or device. It can connect to every node immediately.', fields, (get) =>
+    call('UserService/CreateUser', {
+      name: get('name'),
+      groups: items(get('groups'), ','),
+      description: get('description'),
+      ...credentials(get),
+    }),
+  );
+  return report('User created.', result);
+}
+
+/** @param {User} user */
+export async function editUser(user) {
+  const overlap = user.overlapEnds ? checkbox('Invalidate the previous password now', 'endOverlap') : '';
+  const result = await ask('Save', html`Edit ${name(user.name)}.`, [...attributeFields(user), overlap], (get) => {
+    const groups = get('groups') === user.groups.join(', ') ? user.groups : items(get('groups'), ',');
+    return call('UserService/UpdateUser', {
+      name: user.name,
+      description: get('description'),
+      addGroups: groups.filter((each) => !user.groups.includes(each)),
+      removeGroups: user.groups.filter((each) => !groups.includes(each)),
+      endOverlap: !!get('endOverlap'),
+    });
+  });
+  return report('User saved.', result);
+}
+
+/** @param {User} user */
+export async function rotatePassword(user) {
+  const fields = [
+    choice('Credentials', 'credentials', CREDENTIALS),
+    choice('Overlap', 'overlap', OVERLAPS),
+    passwordFields,
+  ];
+  const question = html`Replace the password of ${name(user.name)}. The old one stays valid during the overlap; then its clients are disconnected.`;
+  const result = await ask('Rotate', question, fields, (get) =>
+    call('UserService/RotatePassword', { name: user.name, overlap: get('overlap') || undefined, ...credentials(get) }),
+  );
+  return report('Password rotated.', result);
+}
+
+/** @param {User} user */
+export async function toggleUser(user) {
+  const update = (dryRun = false) =>
+    call('UserService/UpdateUser', { name: user.name, disabled: !user.disabled, dryRun });
+  return user.disabled
+    ? committed('User enabled.', await update())
+    : reviewChange(html`Disable ${name(user.name)}?`, update, 'User disabled.');
+}
+
+/** @param {User} user */
+export const deleteUser = (user) =>
+  ask('Delete', html`Delete ${name(user.name)} and disconnect its clients on all nodes?`, [], async () => {
+    const result = await call('UserService/RemoveUser', { name: user.name });
+    const failures = result.nodes.filter((each) => each.error).map((each) => `${each.node}: ${each.error}`);
+    if (failures.length) throw new Error(failures.join('; '));
+    return committed('User deleted.', result);
+  });

@@ -1,0 +1,176 @@
+// Tests of the pages that change the cluster. Clients use other nodes than the console does.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import {
+  assertAccessible,
+  closed,
+  confirm,
+  fill,
+  follow,
+  MARKUP,
+  pageOf,
+  part,
+  press,
+  rowOf,
+  sees,
+  takeSecret,
+} from './steps.mjs';
+
+const REJECTED = /Bad User Name or Password|Not authorized/;
+
+export function managementTests(plant, open) {
+  const connect = (username, password) => plant.connect(username, { username, password, node: 2 });
+
+  test('a user is created, rotated with an overlap, disabled and deleted', async () => {
+    const tab = await open('users');
+    await press(tab, 'Add user');
+    await fill(tab.getByRole('dialog'), { Name: 'ana', Description: MARKUP });
+    await press(tab, 'Create');
+    await sees(tab.getByRole('dialog').getByRole('alert'), 'exists');
+    await confirm(tab, 'Create', { Name: 'pump' });
+    const secret = await takeSecret(tab);
+    const user = rowOf(tab, 'pump');
+    await sees(user, MARKUP);
+    await press(user, 'Rotate');
+    await confirm(tab, 'Rotate', {
+      Credentials: ['password'],
+      Overlap: ['1 hour'],
+      'New password': 'a chosen pässword',
+    });
+    await sees(user, 'previous one valid until');
+    await connect('pump', secret);
+    await press(user, 'Edit');
+    await tab.getByLabel('Invalidate the previous').check();
+    await confirm(tab, 'Save', { Groups: 'north, south' });
+    await sees(user, 'south');
+    await assert.rejects(connect('pump', secret), REJECTED);
+    const disconnected = closed(await connect('pump', 'a chosen pässword'));
+    await press(user, 'Disable');
+    await sees(tab, 'would lose access: 1');
+    await confirm(tab, 'Apply');
+    await disconnected;
+    await press(user, 'Enable');
+    await sees(user, 'enabled');
+    await press(user, 'Delete');
+    await confirm(tab, 'Delete');
+    await user.waitFor({ state: 'detached' });
+  });
+
+  test('users are imported with errors by line, and their group gets rules after a dry run', async () => {
+    const tab = await open('user-import');
+    const lines = Array.from({ length: 60 }, (_, i) => `press-${i + 10};presses;false`);
+    const buffer = Buffer.from(['\ufeffname;groups;disabled', 'broken;;perhaps', ...lines].join('\r\n'));
+    await tab.getByLabel('File').setInputFiles({ name: 'users.csv', mimeType: 'text/csv', buffer });
+    await tab.getByLabel('Generate a secret').check();
+    await press(tab, 'Dry run');
+    await tab.getByRole('cell', { name: '2', exact: true }).waitFor();
+    const [download] = await Promise.all([tab.waitForEvent('download'), press(tab, 'Import')]);
+    await sees(part(tab, 'Result'), '60 created, 0 updated, 0 skipped, 1 failed');
+    const device = await connect('press-69', /^"press-69",(.*)$/m.exec(readFileSync(await download.path(), 'utf8'))[1]);
+    await device.subscribeAsync('recipes/#');
+
+    await follow(tab, 'Users');
+    await press(tab, 'Next');
+    await sees(tab, 'press-69');
+    await follow(tab, 'Groups');
+    await press(tab, 'Add group');
+    await confirm(tab, 'Save', { Name: 'presses' });
+    await follow(tab, '0 rules');
+    await press(tab, 'Add rule');
+    await fill(tab, { Effect: ['deny'], 'Topic filters': 'recipes/#' });
+    await press(tab, 'Dry run and save');
+    await sees(rowOf(tab, 'press-69'), 'subscribe');
+    await assertAccessible(tab);
+    await device.publishAsync('recipes/a', 'still allowed', { qos: 1 });
+    await confirm(tab, 'Apply');
+    await sees(tab, 'Rules saved');
+    await fill(part(tab, 'Check access'), { User: 'press-69', Topic: 'recipes/a' });
+    await press(tab, 'Check');
+    await sees(rowOf(tab, 'n3'), 'denied');
+
+    const rules = [{ allow: 'publish', topics: ['a ', 'b'], clients: ['c'], maxQos: 0, retain: false }];
+    await plant.call('AclService/PutAcl', { group: 'presses', rules });
+    await press(tab, 'Dry run and save');
+    await sees(tab.getByRole('alert'), 'revision');
+    await tab.reload();
+    await press(tab, 'Dry run and save');
+    await confirm(tab, 'Apply');
+    assert.deepEqual((await plant.call('AclService/GetAcl', { group: 'presses' })).rules, [
+      { ...rules[0], deny: '', anonymous: false },
+    ]);
+  });
+
+  test('a publish token is shown once, edited and revoked', async () => {
+    const tab = await open('tokens');
+    await press(tab, 'Create token');
+    await confirm(tab, 'Create', { Name: 'gateway', Role: ['publish'], User: 'ana' });
+    const headers = { authorization: `Bearer ${await takeSecret(tab)}` };
+    const publish = () => fetch(`${plant.nodes[1].url}/api/v1/publish/a`, { method: 'POST', headers, body: 'x' });
+    await press(tab, 'Edit');
+    await confirm(tab, 'Save', { Description: MARKUP });
+    await sees(rowOf(tab, 'publish as ana'), MARKUP);
+    assert.equal((await publish()).status, 200);
+    await press(tab, 'Revoke');
+    await confirm(tab, 'Revoke');
+    assert.equal((await publish()).status, 401);
+  });
+
+  test('a queue is purged and its session deleted', async () => {
+    const client = await plant.connect('retired', { durable: true });
+    await client.subscribeAsync('retired', { qos: 1 });
+    await client.endAsync();
+    const tab = await open(pageOf('retired'));
+    await sees(tab, 'offline');
+    await plant.call('MessageService/Publish', { topic: 'retired', qos: 1 });
+    await press(tab, 'Purge queue');
+    await confirm(tab, 'Purge');
+    await sees(tab, 'Messages dropped: 1');
+    await press(tab, 'Delete session');
+    await confirm(tab, 'Delete');
+    await sees(tab, 'no session');
+  });
+
+  test('a sink is edited without losing its secret; a bridge is created, paused and deleted', async () => {
+    const tab = await open('sink');
+    await fill(tab, {
+      Name: 'hook',
+      Target: ['http'],
+      topics: 'a/#/b',
+      password: 'hidden',
+      'http.url': plant.target.url,
+    });
+    await press(tab, 'Save');
+    await sees(tab.getByRole('alert'), 'a/#/b');
+    await tab.getByText('Advanced').click();
+    await fill(tab, { topics: 'hook/a\nhook/b', 'http.headers': 'X-Plant=a=b' });
+    await press(tab, 'Save');
+    await follow(tab, 'hook');
+    assert.equal(await tab.locator('[name=password]').inputValue(), '****');
+    await fill(tab, { topics: 'hook/#' });
+    await press(tab, 'Save');
+    await press(rowOf(tab, 'hook'), 'Test');
+    await confirm(tab, 'Send');
+    assert.equal(plant.target.headers.authorization, 'Bearer hidden');
+    assert.equal(plant.target.headers['x-plant'], 'a=b');
+
+    await follow(tab, 'Add bridge');
+    await fill(tab, { Name: 'edge', remotes: `${plant.host}:${plant.nodes[1].port}`, topics: 'edge/# out 1 "" far/' });
+    await press(tab, 'Test');
+    await sees(tab, 'Test succeeded');
+    await press(tab, 'Save');
+    await sees(rowOf(tab, 'edge'), /^connected/);
+    await press(rowOf(tab, 'edge'), 'Pause');
+    await sees(rowOf(tab, 'edge'), 'paused');
+    for (const name of ['edge', 'hook']) {
+      await follow(tab, name);
+      await press(tab, 'Delete');
+      await confirm(tab, 'Delete');
+    }
+    const { sinks, bridges } = await plant.call('ConnectorService/ListConnectors');
+    assert.deepEqual(
+      [...sinks, ...bridges].map((each) => each.name),
+      ['alarms', 'cloud'],
+    );
+  });
+}

@@ -1,0 +1,46 @@
+// What a user does and sees in the console.
+import assert from 'node:assert/strict';
+import axe from 'axe-core';
+
+export const MARKUP = `<img src=x onerror=alert(1)>"'><script>alert(2)<&script>javascript:alert(3)`;
+
+export const sees = (where, text) => where.getByText(text).first().waitFor();
+export const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
+export const part = (tab, title) =>
+  tab.locator('section', { has: tab.getByRole('heading', { name: title, exact: true }) });
+export const pageOf = (id) => `client?${new URLSearchParams({ id })}`;
+
+export async function assertAccessible(tab) {
+  await tab.evaluate(axe.source);
+  const { violations } = await tab.evaluate(() => axe.run());
+  const found = violations.map((each) => `${each.id}: ${each.nodes.map((node) => node.html).join(' ')}`);
+  assert.deepEqual(found, [], tab.url());
+}
+
+export const follow = (where, name) => where.getByRole('link', { name, exact: true }).click();
+export const rowOf = (tab, text) => tab.getByRole('row').filter({ hasText: text });
+export const closed = (client) => new Promise((resolve) => client.once('close', resolve));
+
+/** Fills fields by the start of their label. An array selects an option. */
+export async function fill(where, values) {
+  for (const [label, value] of Object.entries(values)) {
+    const input = where.getByLabel(new RegExp(`^\\s*${label}\\b`)).first();
+    await (Array.isArray(value) ? input.selectOption(value) : input.fill(value));
+  }
+}
+
+/** Completes the dialog whose confirming button has that label. */
+export async function confirm(tab, label, values = {}) {
+  const dialog = tab.getByRole('dialog', { name: label });
+  await fill(dialog, values);
+  await press(dialog, label);
+  await dialog.waitFor({ state: 'detached' }).catch(async () => assert.fail(await dialog.innerText()));
+}
+
+export async function takeSecret(tab) {
+  const secret = await tab.getByRole('textbox', { name: 'Secret' }).inputValue();
+  await press(tab, 'Done');
+  await tab.locator('dialog').waitFor({ state: 'detached' });
+  assert.ok(!(await tab.content()).includes(secret));
+  return secret;
+}
