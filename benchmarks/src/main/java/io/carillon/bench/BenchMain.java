@@ -79,7 +79,7 @@ public final class BenchMain implements Callable<Integer> {
         CommandSpec program =
                 CommandSpec.create().name("carillon-bench").exitCodeOnExecutionException(FAILED);
         program.usageMessage()
-                .description("Puts load on an MQTT broker and measures it.")
+                .description("Generates load on an MQTT broker and measures its performance.")
                 .footer(
                         "carillon-bench COMMAND --help lists the command's options.",
                         "Ends with 0; with 1 where the broker lost, doubled or reordered messages"

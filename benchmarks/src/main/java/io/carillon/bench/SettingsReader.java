@@ -33,7 +33,7 @@ final class SettingsReader {
     private Settings settings() throws UsageException {
         if (arguments.isGiven(Option.COUNT)
                 && (arguments.isGiven(Option.SECONDS) || arguments.isGiven(Option.WARMUP))) {
-            throw new UsageException("--count goes without --seconds and --warmup");
+            throw new UsageException("--count cannot be combined with --seconds or --warmup");
         }
         return new Settings(
                 addresses(),
@@ -104,7 +104,7 @@ final class SettingsReader {
                                 .formatted(address));
             }
             if (resolved.isUnresolved()) {
-                throw new UsageException("--address: no host of that name: " + address);
+                throw new UsageException("--address: cannot resolve host " + address);
             }
             addresses.add(resolved);
         }

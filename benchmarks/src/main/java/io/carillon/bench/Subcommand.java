@@ -18,16 +18,16 @@ import java.util.Set;
 enum Subcommand {
     PAIRS("publishers and subscribers in pairs, each on a topic of its own"),
     FAN_OUT("few publishers, many subscribers to one topic"),
-    FAN_IN("many publishers, few subscribers that take all topics by a wildcard"),
+    FAN_IN("many publishers, few wildcard subscribers that receive all topics"),
     SINGLE("pairs with one message in flight each, and every message timed"),
-    SHARED("publishers, and shared groups whose members take the messages between them"),
+    SHARED("publishers and load-balanced shared subscriptions"),
     WILDCARDS("pairs, beside many filters that match none of their messages"),
-    LATENCY("pairs on schedule: every message timed from when it was due"),
+    LATENCY("pairs at a fixed rate, with latency measured from each scheduled send time"),
     MIXED("everything at once: pairs at each QoS, fan-out, shared, filters, connects, retained"),
-    IDLE("connections that stay open and do nothing"),
-    CONNECT("a storm of connections: as many in a second as the broker takes"),
-    OFFLINE("durable sessions that are away while --count messages each are published"),
-    RETAINED("--count retained messages per publisher: set, got by a wildcard, cleared");
+    IDLE("idle connections"),
+    CONNECT("a connection storm at the highest rate that the broker accepts"),
+    OFFLINE("offline durable sessions, each queueing --count messages"),
+    RETAINED("--count retained messages per publisher: set, read by wildcard, cleared");
 
     private static final Set<Subcommand> PUBLISHER_GROUPS = EnumSet.of(FAN_OUT, FAN_IN, SHARED);
     private static final Set<Subcommand> ONLINE =

@@ -27,16 +27,16 @@ final class TransportReader {
     private static @Nullable TlsSettings tls(Arguments arguments) throws UsageException {
         if (!arguments.isGiven(Option.TLS)) {
             for (Option option : OF_TLS) {
-                require(!arguments.isGiven(option), option.flag() + " goes with --tls only");
+                require(!arguments.isGiven(option), option.flag() + " requires --tls");
             }
             return null;
         }
         require(
                 !(arguments.isGiven(Option.CA) && arguments.isGiven(Option.INSECURE)),
-                "--ca says whom to trust and --insecure says anyone: only one of them can hold");
+                "--ca and --insecure are mutually exclusive");
         require(
                 arguments.isGiven(Option.CERT) == arguments.isGiven(Option.KEY),
-                "--cert and --key go together");
+                "--cert and --key must be used together");
         return new TlsSettings(
                 version(arguments.value(Option.TLS_VERSION)),
                 List.of(arguments.value(Option.TLS_GROUPS).split(",")),
@@ -51,7 +51,7 @@ final class TransportReader {
         return switch (written) {
             case "1.2", "1.3" -> "TLSv" + written;
             default ->
-                    throw new UsageException("--tls-version is 1.2 or 1.3, not '" + written + "'");
+                    throw new UsageException("--tls-version must be 1.2 or 1.3, not '" + written + "'");
         };
     }
 
@@ -61,11 +61,11 @@ final class TransportReader {
 
     private static @Nullable String webSocketPath(Arguments arguments) throws UsageException {
         if (!arguments.isGiven(Option.WS)) {
-            require(!arguments.isGiven(Option.WS_PATH), "--ws-path goes with --ws only");
+            require(!arguments.isGiven(Option.WS_PATH), "--ws-path requires --ws");
             return null;
         }
         String path = arguments.value(Option.WS_PATH);
-        require(path.startsWith("/"), "--ws-path begins with a slash, not '" + path + "'");
+        require(path.startsWith("/"), "--ws-path must begin with a slash, not '" + path + "'");
         return path;
     }
 

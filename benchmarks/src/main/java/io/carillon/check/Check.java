@@ -158,7 +158,7 @@ final class Check {
             Load load = new Load(context, plans, options.seed);
             if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new HarnessException(
-                        "not all clients are let in and granted what they ask for: "
+                        "some clients could not connect or subscribe: "
                                 + load.waiting());
             }
             log("%d clients on %d nodes".formatted(plans.size(), options.nodes));
@@ -169,7 +169,7 @@ final class Check {
                     TimeUnit.SECONDS);
             load.startTraffic();
             injectFaults(context, target);
-            log("waits until all is quiet");
+            log("waiting for traffic to settle");
             long settleMillis = TimeUnit.SECONDS.toMillis(options.settleSeconds);
             if (fleet != null) {
                 // First, so that the other clients' messages do not wait behind its backlog.
@@ -177,10 +177,10 @@ final class Check {
                 context.record(fleet.settle(settleMillis));
             }
             if (!load.settle(settleMillis)) {
-                log("it is not quiet; these wait: " + load.waiting());
+                log("traffic has not settled; still waiting: " + load.waiting());
             }
             if (!RetainedProbe.queryAllNodes(context, plans, settleMillis)) {
-                log("not all nodes tell their retained messages");
+                log("some nodes did not return their retained messages");
             }
             if (sink != null) {
                 sink.settle(settleMillis);
@@ -229,15 +229,15 @@ final class Check {
     private static void drain(
             LoadContext context, List<ClientPlan> plans, ResourceUsage usage, long settleMillis)
             throws InterruptedException {
-        log("ends all sessions");
+        log("deleting all sessions");
         try {
             if (Drain.endAllSessions(context, plans)) {
                 usage.awaitDrained(settleMillis);
             } else {
-                log("not all sessions can be ended, so what nodes hold then is not known");
+                log("skipping the check for leaks: some sessions could not be deleted");
             }
         } catch (HarnessException e) {
-            log("what nodes hold is not known: " + e.getMessage());
+            log("cannot read the nodes' resource usage: " + e.getMessage());
         }
     }
 

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "carillon-check",
         description = {
-            "Puts clients and faults on MQTT brokers and decides whether promises were kept.",
+            "Injects faults into MQTT brokers under load and checks whether their guarantees were kept.",
             "Ends with 0 if all were, 1 if one was broken, 2 if that could not be found out."
         },
         abbreviateSynopsis = true,
@@ -53,7 +53,7 @@ public final class CheckMain implements Callable<Integer> {
     @Option(names = "--list", help = true, description = "lists the faults")
     private boolean list;
 
-    @Option(names = "--judge", paramLabel = "FILE", description = "judges an earlier history again")
+    @Option(names = "--judge", paramLabel = "FILE", description = "checks a recorded history again")
     private @Nullable Path judge;
 
     CheckMain(Path home) {
@@ -119,7 +119,7 @@ public final class CheckMain implements Callable<Integer> {
         }
         if (judge != null) {
             if (spec.commandLine().getParseResult().matchedOptions().size() > 1) {
-                throw new HarnessException("--judge goes without other options");
+                throw new HarnessException("--judge cannot be combined with other options");
             }
             return print(Judge.of(judge));
         }

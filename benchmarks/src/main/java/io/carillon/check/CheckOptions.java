@@ -38,7 +38,7 @@ final class CheckOptions {
     @Option(
             names = "--command",
             paramLabel = "COMMAND",
-            description = "starts the broker at --brokers in the foreground, so it can get faults")
+            description = "command that runs the broker at --brokers in the foreground, for fault injection")
     String command = "";
 
     @Option(
@@ -53,37 +53,37 @@ final class CheckOptions {
     @Option(
             names = "--seconds",
             paramLabel = "SECONDS",
-            description = "how long load and faults go on (${DEFAULT-VALUE})")
+            description = "duration of load and faults (${DEFAULT-VALUE})")
     int seconds = 60;
 
-    @Option(names = "--seed", paramLabel = "NUMBER", description = "repeats the faults (random)")
+    @Option(names = "--seed", paramLabel = "NUMBER", description = "seed of the fault schedule (random)")
     long seed = ThreadLocalRandom.current().nextInt(1_000_000);
 
     @Option(
             names = "--faults",
             paramLabel = "KINDS",
             description = {
-                "by commas, or all, or none (kill,pause,restart);",
+                "comma-separated faults, all, or none (kill,pause,restart);",
                 "some need --network, --disks, --clocks or --upgrade-to"
             })
     private String faultList = "";
 
-    @Option(names = "--together", description = "half of the time, two faults come at once")
+    @Option(names = "--together", description = "injects two concurrent faults half of the time")
     boolean together;
 
-    @Option(names = "--network", description = "gives nodes a network that can be cut (root)")
+    @Option(names = "--network", description = "enables network faults (root)")
     private boolean network;
 
-    @Option(names = "--disks", description = "gives nodes disks that can fail (root)")
+    @Option(names = "--disks", description = "enables disk faults (root)")
     private boolean disks;
 
-    @Option(names = "--clocks", description = "gives nodes clocks that can be wrong")
+    @Option(names = "--clocks", description = "enables clock faults")
     private boolean clocks;
 
     @Option(
             names = "--rate",
             paramLabel = "MESSAGES",
-            description = "per second, of all publishers together (${DEFAULT-VALUE})")
+            description = "total messages per second (${DEFAULT-VALUE})")
     long rate = 200;
 
     @Mixin private final FleetOptions fleetOptions = new FleetOptions();
@@ -108,7 +108,7 @@ final class CheckOptions {
     @Option(names = "--no-shared", description = "the brokers have no shared subscriptions")
     boolean noShared;
 
-    @Option(names = "--sink", description = "gives nodes a sink to a web service of this program")
+    @Option(names = "--sink", description = "also checks an HTTP sink against a built-in endpoint")
     boolean sink;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "configures nodes; repeatable")
@@ -117,28 +117,28 @@ final class CheckOptions {
     @Option(
             names = "--carillon",
             paramLabel = "PROGRAM",
-            description = "the program of the nodes (this build's)")
+            description = "the nodes' launcher (this build's)")
     Path program;
 
     @Option(
             names = "--upgrade-to",
             paramLabel = "PROGRAM",
             description = {
-                "another release, to which the fault upgrade moves node after node;",
-                "that fault is then the default, and the run lasts until all have moved"
+                "target release of a rolling upgrade, performed by the fault upgrade;",
+                "that fault is then the default, and the run lasts until all nodes are upgraded"
             })
     @Nullable Path otherProgram;
 
     @Option(
             names = "--work",
             paramLabel = "FOLDER",
-            description = "for data, logs and the history (target/check)")
+            description = "directory for data, logs and the history (target/check)")
     Path work;
 
     @Option(names = "--json", paramLabel = "FILE", description = "writes the verdict as JSON too")
     String json = "";
 
-    @Option(names = "--picture", paramLabel = "FILE", description = "draws the run, .svg or .png")
+    @Option(names = "--picture", paramLabel = "FILE", description = "writes a chart of the run, .svg or .png")
     String picture = "";
 
     /** Empty if this program starts the nodes. Set by {@link #validate}, as are the next three. */
@@ -192,10 +192,10 @@ final class CheckOptions {
         faults = parseFaults(faultList.isEmpty() && !ownsBrokers ? "none" : faultList);
         require(
                 ownsBrokers || faults.isEmpty(),
-                "brokers that it has not started are not disturbed: --faults none, or --command");
+                "cannot inject faults into external brokers: use --faults none, or --command");
         require(
                 command.isEmpty() || brokers.size() == 1,
-                "--command takes --brokers with the one that it starts");
+                "--command requires --brokers with the address of the broker that it starts");
         require(
                 faultsFrom.isEmpty() || !ownsBrokers,
                 "--faults-from takes --brokers that this program does not disturb itself");
@@ -235,7 +235,7 @@ final class CheckOptions {
     }
 
     private FaultKind parseFault(String name) {
-        String unknown = "there is no fault '%s'; there are %s".formatted(name, FaultKind.labels());
+        String unknown = "unknown fault '%s'; use one of %s".formatted(name, FaultKind.labels());
         FaultKind kind = FaultKind.of(name).orElseThrow(() -> new HarnessException(unknown));
         String needed = kind == FaultKind.GROW ? "--nodes 1" : "more nodes than " + nodes;
         require(kind.fits(nodes), name + " takes " + needed);

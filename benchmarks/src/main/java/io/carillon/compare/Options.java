@@ -23,22 +23,22 @@ final class Options {
             description = "runs of each load per broker (3)")
     private @Nullable Integer rounds;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", description = "measured per run (10)")
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "measurement time per run (10)")
     private @Nullable Integer seconds;
 
-    @Option(names = "--warmup", paramLabel = "SECONDS", description = "of load before that (5)")
+    @Option(names = "--warmup", paramLabel = "SECONDS", description = "warm-up time per run (5)")
     private @Nullable Integer warmup;
 
     @Option(
             names = "--steady",
             paramLabel = "SECONDS",
-            description = "at most so much more load, until the broker gets no faster (60)")
+            description = "maximum extra warm-up while throughput is still rising (60)")
     private @Nullable Integer steady;
 
     @Option(
             names = "--rest",
             paramLabel = "SECONDS",
-            description = "without load, before the memory at rest is read (60)")
+            description = "idle time before memory at rest is measured (60)")
     private @Nullable Integer rest;
 
     @Option(

@@ -39,7 +39,7 @@ public final class WorkFolder implements AutoCloseable {
         }
         file.close();
         throw new HarnessException(
-                "another run works in " + folder + "; --work gives this one another folder");
+                "another run is using " + folder + "; choose a different directory with --work");
     }
 
     @Override

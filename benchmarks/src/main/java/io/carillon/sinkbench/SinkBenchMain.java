@@ -37,7 +37,7 @@ public final class SinkBenchMain implements Callable<Integer> {
     @Option(
             names = "--kafka",
             paramLabel = "HOST:PORT",
-            description = "a broker that makes topics by itself")
+            description = "a Kafka broker with automatic topic creation")
     private String kafka = "";
 
     @Option(

@@ -72,7 +72,7 @@ final class SinkRun implements AutoCloseable {
         while (passed() < published) {
             if (System.nanoTime() - end > 0) {
                 throw new HarnessException(
-                        "the sink does not pass all on; see the logs in " + project.work());
+                        "the sink did not forward all messages; see the logs in " + project.work());
             }
             TimeUnit.MILLISECONDS.sleep(100);
         }

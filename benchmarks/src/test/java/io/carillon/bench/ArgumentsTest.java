@@ -110,15 +110,15 @@ final class ArgumentsTest {
                 "pairs --address x ~ --address takes HOST:PORT, for example 127.0.0.1:1883, not 'x'",
                 "pairs --address h:99999 ~ --address takes HOST:PORT, for example 127.0.0.1:1883, not 'h:99999'",
                 "pairs --broker-pid me ~ --broker-pid takes process ids, not 'me'",
-                "pairs --insecure ~ --insecure goes with --tls only",
-                "connect --resume ~ --resume goes with --tls only",
-                "pairs --tls --ca a --insecure ~ --ca says whom to trust and --insecure says anyone: only one of them can hold",
-                "pairs --tls --cert a ~ --cert and --key go together",
-                "pairs --tls --tls-version 1.1 ~ --tls-version is 1.2 or 1.3, not '1.1'",
-                "pairs --ws-path /x ~ --ws-path goes with --ws only",
-                "pairs --ws --ws-path x ~ --ws-path begins with a slash, not 'x'",
+                "pairs --insecure ~ --insecure requires --tls",
+                "connect --resume ~ --resume requires --tls",
+                "pairs --tls --ca a --insecure ~ --ca and --insecure are mutually exclusive",
+                "pairs --tls --cert a ~ --cert and --key must be used together",
+                "pairs --tls --tls-version 1.1 ~ --tls-version must be 1.2 or 1.3, not '1.1'",
+                "pairs --ws-path /x ~ --ws-path requires --ws",
+                "pairs --ws --ws-path x ~ --ws-path must begin with a slash, not 'x'",
                 "idle --connecting 0 ~ --connecting takes a number from 1 to 20000, not '0'",
-                "pairs --count 5 --seconds 5 ~ --count goes without --seconds and --warmup",
+                "pairs --count 5 --seconds 5 ~ --count cannot be combined with --seconds or --warmup",
             })
     void saysWhatIsWrongAndWhatWouldBeRight(String line, String message) {
         UsageException e = assertThrows(UsageException.class, () -> settings(line.split(" ")));

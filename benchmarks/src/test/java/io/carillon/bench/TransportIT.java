@@ -88,11 +88,11 @@ final class TransportIT {
     @CsvSource(
             delimiter = '~',
             value = {
-                "mqtts ~ idle --tls ~ the broker's certificate is refused",
-                "mutual ~ idle --tls --ca CA ~ the broker wants another certificate",
+                "mqtts ~ idle --tls ~ the broker's certificate is not trusted",
+                "mutual ~ idle --tls --ca CA ~ the broker requires a valid client certificate",
                 "tcp ~ idle --tls --insecure ~ does that port speak TLS?",
-                "mqtts ~ idle ~ does that port speak MQTT the way you asked for it?",
-                "ws ~ idle --ws --ws-path /nowhere ~ it answers 404 Not Found; --ws-path gives",
+                "mqtts ~ idle ~ check the port, --tls and --ws",
+                "ws ~ idle --ws --ws-path /nowhere ~ with 404 Not Found; check --ws-path",
                 "tcp ~ idle --ws ~ instead of opening a WebSocket: does that port speak it?",
                 "mqtts ~ idle --tls --ca KEY ~ client.key",
                 "mqtts ~ idle --tls --ca NOWHERE ~ NoSuchFileException",

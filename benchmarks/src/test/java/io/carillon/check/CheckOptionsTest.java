@@ -83,17 +83,17 @@ class CheckOptionsTest {
             value = {
                 "--node 3 ~ Possible solutions: --nodes",
                 "--seed x ~ option '--seed': 'x' is not a long Try: carillon-check --help",
-                "--faults fire ~ there is no fault 'fire'; there are kill,",
+                "--faults fire ~ unknown fault 'fire'; use one of kill,",
                 "--brokers 127.0.0.1:99999 ~ --brokers takes HOST:PORT, not '127.0.0.1:99999'",
                 "--picture run.gif ~ --picture takes a name that ends with .svg or .png",
-                "--judge history --json v.json ~ --judge goes without other options",
+                "--judge history --json v.json ~ --judge cannot be combined with other options",
                 "--fleet 5 --fleet-connected 6 ~ --fleet-connected must be between 1 and 5",
                 "--fleet=-1 ~ must be 0 or more",
                 "--failover --steps kill,fire ~ unknown step 'fire'; --steps takes idle,kill,",
                 "--failover --fleet 0 ~ --failover needs --fleet-connected 3 or more",
                 "--hours=1 ~ --results takes the name of a page that ends with .md",
                 "--hours 1 --nodes 3 ~ Unknown options: '--nodes'",
-                "--table a=v.json --hours 1 ~ --table goes without --hours",
+                "--table a=v.json --hours 1 ~ --table cannot be combined with --hours",
             })
     void aWrongCommandLineEndsWithTwo(String line, String message) throws Exception {
         String outcome = CommandFacts.outcome(line, CheckMain::run);

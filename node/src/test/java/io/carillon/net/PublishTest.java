@@ -320,7 +320,7 @@ final class PublishTest {
                         .toList();
         assertEquals(1, said.size(), said.toString());
         assertTrue(
-                said.getFirst().contains("to secret/x: the message is dropped;"), said::toString);
+                said.getFirst().contains("to secret/x: the message is dropped ("), said::toString);
     }
 
     /** [MQTT-3.3.4-7] */

@@ -161,8 +161,7 @@ final class MessageApi extends MessageServiceImplBase {
         if (slice.getPrefixesCount() > 0 && slice.getLargestCount() == 0) {
             throw new Refused(
                     Code.UNIMPLEMENTED,
-                    "a node of an earlier release can't tell its largest messages; upgrade all"
-                            + " nodes, or see carillonctl retained size");
+                    "a node of an earlier release cannot list its largest messages; upgrade all nodes, or use" + " carillonctl retained size");
         }
     }
 
@@ -173,7 +172,7 @@ final class MessageApi extends MessageServiceImplBase {
                 caller,
                 () -> {
                     if (request.getLevels() < 0) {
-                        throw new Refused(Code.INVALID_ARGUMENT, "levels is 1 or more");
+                        throw new Refused(Code.INVALID_ARGUMENT, "levels must be at least 1");
                     }
                     PrefixSums sums = new PrefixSums();
                     new RetainedScan(
@@ -194,7 +193,7 @@ final class MessageApi extends MessageServiceImplBase {
                 stream -> {
                     if (request.getFilter().isEmpty()) {
                         throw new Refused(
-                                Code.INVALID_ARGUMENT, "filter is missing; # stands for all");
+                                Code.INVALID_ARGUMENT, "filter is missing; use # for all topics");
                     }
                     PrefixSums sums = new PrefixSums();
                     new RetainedScan(nodes, request.getFilter(), 0, true, 0)

@@ -277,8 +277,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
             fail(
                     ready.isDone()
                             ? "the broker closed its connection"
-                            : "the broker closed its connection instead of answering;"
-                                    + " does that port speak MQTT the way you asked for it?");
+                            : "the broker closed its connection without responding; check the port, --tls and --ws");
         }
     }
 

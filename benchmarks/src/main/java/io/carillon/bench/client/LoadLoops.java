@@ -90,8 +90,7 @@ public final class LoadLoops implements AutoCloseable {
                     case ConnectTimeoutException _ -> "; is it reachable?";
                     case ConnectException _ -> "; does the broker listen there?";
                     case BindException _ ->
-                            "; the ports of this address are used up for a minute:"
-                                    + " --sources takes more addresses";
+                            "; ephemeral ports are exhausted for a minute: add source addresses with --sources";
                     default -> "";
                 };
         return "cannot connect to " + to + ": " + cause + next;

@@ -109,7 +109,7 @@ public record Run(
             Thread.currentThread().interrupt();
         }
         throw new LoadException(
-                "no connection came about within " + CONNECT_TIMEOUT_SECONDS + " s");
+                "no connection was established within " + CONNECT_TIMEOUT_SECONDS + " s");
     }
 
     private static void awaitReady(Client client) throws LoadException {

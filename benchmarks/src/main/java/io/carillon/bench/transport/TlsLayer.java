@@ -55,10 +55,10 @@ final class TlsLayer {
             }
         } catch (IllegalArgumentException e) {
             throw new TransportException(
-                    "%s and %s are no certificate with its key: %s. The key is to be PKCS #8 as PEM"
+                    "%s and %s are not a certificate and its key: %s. The key must be PKCS #8 as PEM"
                                     .formatted(
                                             certificate, key, TransportErrors.root(e).getMessage())
-                            + " without a password: openssl pkcs8 -topk8 -nocrypt makes it so",
+                            + " without a password; convert it with openssl pkcs8 -topk8 -nocrypt",
                     e);
         }
         try {

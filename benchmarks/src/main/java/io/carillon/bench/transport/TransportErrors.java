@@ -34,12 +34,10 @@ final class TransportErrors {
         for (Throwable each = cause; each != null; each = each.getCause()) {
             switch (each) {
                 case CertificateException _ -> {
-                    return "the broker's certificate is refused: "
-                            + root(each).getMessage()
-                            + "; --ca FILE names whom to trust, --insecure trusts anyone";
+                    return "the broker's certificate is not trusted: " + root(each).getMessage() + "; pass its CA with --ca FILE, or skip verification with --insecure";
                 }
                 case NotSslRecordException _ -> {
-                    return "the broker does not answer in TLS: does that port speak it?";
+                    return "the broker's response is not TLS; check that this is a TLS port";
                 }
                 case SslHandshakeTimeoutException _ -> {
                     return "the TLS handshake took too long: " + each.getMessage();
@@ -62,10 +60,8 @@ final class TransportErrors {
 
     private static String webSocket(WebSocketClientHandshakeException refusal) {
         return refusal.response() == null
-                ? "no WebSocket came about: " + refusal.getMessage()
-                : "the broker opens no WebSocket, it answers "
-                        + refusal.response().status()
-                        + "; --ws-path gives the path of its listener";
+                ? "the WebSocket handshake failed: " + refusal.getMessage()
+                : "the broker rejected the WebSocket upgrade with " + refusal.response().status() + "; check --ws-path";
     }
 
     private static String tls(String message) {
@@ -75,12 +71,10 @@ final class TransportErrors {
                     + " does that port speak TLS?";
         }
         if (lower.contains("alert") && lower.contains("certificate")) {
-            return "the broker wants another certificate of the client: "
-                    + message
-                    + "; --cert and --key give one";
+            return "the broker requires a valid client certificate: " + message + "; use --cert and --key";
         }
         if (lower.contains("version")) {
-            return "no common TLS version: " + message + "; --tls-version takes another";
+            return "no common TLS version: " + message + "; try another --tls-version";
         }
         return "TLS failed: " + message;
     }

@@ -60,7 +60,7 @@ final class WebSocketCodec extends ChannelDuplexHandler {
             }
             default -> {
                 ReferenceCountUtil.release(message);
-                failed(context, "the broker sent something else than binary frames");
+                failed(context, "the broker sent a non-binary frame");
             }
         }
     }

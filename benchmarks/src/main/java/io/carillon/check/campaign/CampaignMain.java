@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         },
         description = {
             "Runs round after round on one, three or five nodes, each with its own settings and faults.",
-            "Writes the totals after each round, and keeps the files of a round that was not good."
+            "Writes the totals after each round, and keeps the files of failed rounds."
         },
         sortOptions = false,
         exitCodeOnExecutionException = CampaignMain.NOT_DECIDED)
@@ -48,10 +48,10 @@ public final class CampaignMain implements Callable<Integer> {
     @Option(
             names = "--results",
             paramLabel = "PAGE.md",
-            description = "for the totals; JSON goes beside it")
+            description = "page for the totals; a JSON file is written beside it")
     private String results = "";
 
-    @Option(names = "--seed", paramLabel = "NUMBER", description = "repeats the rounds (random)")
+    @Option(names = "--seed", paramLabel = "NUMBER", description = "seed of the campaign (random)")
     private long seed = ThreadLocalRandom.current().nextInt(1_000_000);
 
     @Option(
@@ -60,7 +60,7 @@ public final class CampaignMain implements Callable<Integer> {
             description = "the round to begin with (${DEFAULT-VALUE})")
     private int first = 1;
 
-    @Option(names = "--add", paramLabel = "FILES", description = "adds earlier figures, by commas")
+    @Option(names = "--add", paramLabel = "FILES", description = "comma-separated earlier results to include")
     private String add = "";
 
     @Option(
@@ -71,7 +71,7 @@ public final class CampaignMain implements Callable<Integer> {
     @Option(
             names = "--work",
             paramLabel = "FOLDER",
-            description = "for the files of rounds (target/campaign)")
+            description = "directory for the rounds' files (target/campaign)")
     private Path work;
 
     @Option(
@@ -118,7 +118,7 @@ public final class CampaignMain implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (table != null) {
             if (hours > 0 || !add.isEmpty() || !results.isEmpty()) {
-                throw new HarnessException("--table goes without --hours, --add and --results");
+                throw new HarnessException("--table cannot be combined with --hours, --add or --results");
             }
             System.out.print(SideBySide.of(table));
             return KEPT;
@@ -168,7 +168,7 @@ public final class CampaignMain implements Callable<Integer> {
         try {
             ClockTrial.run(work.resolve("clock-trial"));
         } catch (HarnessException e) {
-            System.err.println("carillon-check: no clock will be wrong, as " + e.getMessage());
+            System.err.println("carillon-check: clock faults are disabled because " + e.getMessage());
             available.remove(Requirement.CLOCKS);
         }
         return available;

@@ -82,7 +82,7 @@ public final class BrokerConnection extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause.getCause() instanceof MalformedPacket) {
-            System.err.println("carillon-check: a broker sent what is no packet: " + cause);
+            System.err.println("carillon-check: a broker sent a malformed packet: " + cause);
         }
         context.close();
     }

@@ -16,47 +16,47 @@ public enum FaultKind {
     ROLLING(2, Requirement.NOTHING, "all nodes are restarted one after the other"),
     KILL_ALL(1, Requirement.NOTHING, "kill -9 of all nodes at once"),
     KILL_PAUSE(3, Requirement.NOTHING, "kill -9 of a node while another is stopped"),
-    ONE_NODE(2, Requirement.NETWORK, "a node is cut off from all others"),
-    HALVES(4, Requirement.NETWORK, "two parts of the nodes are cut off from each other"),
-    THREE_WAYS(3, Requirement.NETWORK, "three parts of the nodes are cut off from each other"),
-    ONE_WAY(2, Requirement.NETWORK, "nothing of what one node sends comes to the others"),
+    ONE_NODE(2, Requirement.NETWORK, "a node is partitioned from all others"),
+    HALVES(4, Requirement.NETWORK, "a network partition splits the cluster in two"),
+    THREE_WAYS(3, Requirement.NETWORK, "a network partition splits the cluster in three"),
+    ONE_WAY(2, Requirement.NETWORK, "one-way partition: a node's outgoing packets are dropped"),
     PARTIAL(
             3,
             Requirement.NETWORK,
-            "two nodes are cut off from each other, and not from the others"),
-    LOSS(2, Requirement.NETWORK, "a part of all packets between nodes is lost"),
-    DISK_HANGS(1, Requirement.DISKS, "a disk does not answer for a while"),
+            "partial partition: two nodes cannot reach each other, but reach the rest"),
+    LOSS(2, Requirement.NETWORK, "random packet loss between nodes"),
+    DISK_HANGS(1, Requirement.DISKS, "a disk hangs temporarily"),
     DISK_SLOW(1, Requirement.DISKS, "a disk takes some hundred milliseconds for each sync"),
     DISK_FULL(
             1,
             Requirement.DISKS,
-            "a disk has no room; later it has, and the node is started again"),
+            "a disk fills up; later space is freed and the node is restarted"),
     DISK_FAILS(1, Requirement.DISKS, "all writes fail; later the node is started again"),
     HANG_KILL(
-            1, Requirement.DISKS, "kill -9 of a node whose disk hangs, so that much waits for it"),
-    POWER(1, Requirement.DISKS, "the same, and all is lost that was not synced"),
+            1, Requirement.DISKS, "kill -9 of a node with a hung disk and many pending writes"),
+    POWER(1, Requirement.DISKS, "power failure with a hung disk: unsynced writes are lost"),
     CLOCK_AHEAD(
             1,
             Requirement.CLOCKS,
             "a node's wall clock is minutes or hours ahead, then right again"),
-    CLOCK_BEHIND(1, Requirement.CLOCKS, "the same, behind"),
+    CLOCK_BEHIND(1, Requirement.CLOCKS, "a node's wall clock is minutes or hours behind, then right again"),
     SCALE(
             3,
             Requirement.NOTHING,
-            "one more node joins on an empty disk, and later leaves for good"),
+            "a node joins with an empty disk and is later decommissioned"),
     UPGRADE(
             1,
             Requirement.PROGRAM,
-            "the next node gets another program on its data, until all have it"),
+            "rolling upgrade: the next node restarts with the other release"),
     RESTORE(
             3,
             Requirement.NOTHING,
-            "a node's data is what it was some seconds ago, as from a snapshot"),
+            "a node's data is rolled back some seconds, as by a snapshot restore"),
     CLOCKS_APART(
             2, Requirement.CLOCKS, "the wall clocks of all nodes are minutes apart for a while"),
     SETTINGS(
             3, Requirement.NOTHING, "a node is restarted with another setting, later with its own"),
-    GROW(1, Requirement.NOTHING, "the one node there is becomes the first of three, once"),
+    GROW(1, Requirement.NOTHING, "a standalone node grows into a three-node cluster, once"),
     SLOW(3, Requirement.NOTHING, "a node runs for only 50 ms of every 500 ms");
 
     /** A facility that the nodes need for a fault. */

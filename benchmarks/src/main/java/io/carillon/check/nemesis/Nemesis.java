@@ -84,7 +84,7 @@ public final class Nemesis {
             if (e.getCause() instanceof HarnessException why) {
                 throw new HarnessException(String.valueOf(why.getMessage()), why);
             }
-            throw new IllegalStateException("a fault could not be inflicted", e.getCause());
+            throw new IllegalStateException("a fault could not be injected", e.getCause());
         }
     }
 

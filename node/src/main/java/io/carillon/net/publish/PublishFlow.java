@@ -188,8 +188,7 @@ public final class PublishFlow implements AckQueue.Sink {
         if (!refusalLogged) {
             refusalLogged = true;
             LOG.info(
-                    "client {} at {} may not publish to {}{}: the message is dropped; on"
-                            + " this connection that is not said again",
+                    "client {} at {} may not publish to {}{}: the message is dropped (logged once per connection)",
                     client.id(),
                     connection.address(),
                     packet.message().topic(),
@@ -232,8 +231,7 @@ public final class PublishFlow implements AckQueue.Sink {
         if (outcome.isError() && !failureLogged) {
             failureLogged = true;
             LOG.info(
-                    "client {} at {}: what it publishes can't be stored ({}); on this connection"
-                            + " that is not said again",
+                    "client {} at {}: its messages can't be stored ({}); logged once per connection",
                     client.id(),
                     connection.address(),
                     noRoom == null ? outcome : noRoom);

@@ -189,7 +189,7 @@ final class PrivateKeysTest {
                 "''                                                 | is not a PEM file",
                 "-----BEGIN CERTIFICATE-----AAAA-----END CERTIFICATE----- | contains no private key",
                 "-----BEGIN PRIVATE KEY-----AAAA-----END PRIVATE KEY----- | or a corrupt one",
-                "-----BEGIN PRIVATE KEY-----A-----END PRIVATE KEY----- | is damaged",
+                "-----BEGIN PRIVATE KEY-----A-----END PRIVATE KEY----- | is corrupt",
                 "-----BEGIN RSA PRIVATE KEY-----Proc-Type: 4,ENCRYPTED-----END RSA PRIVATE KEY-----"
                         + " | is encrypted: set a.password",
                 "-----BEGIN OPENSSH PRIVATE KEY-----AAAA-----END OPENSSH PRIVATE KEY----- | a key type that"

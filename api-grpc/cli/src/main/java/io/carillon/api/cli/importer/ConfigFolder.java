@@ -95,8 +95,8 @@ public final class ConfigFolder {
                         name,
                         Outcome.KEPT,
                         same
-                                ? "it is there already"
-                                : "it is there and differs; remove it to have it written again");
+                                ? "it already exists"
+                                : "it already exists and differs; remove it to regenerate it");
                 if (!same) {
                     findings.gains(
                             KIND,
@@ -114,7 +114,7 @@ public final class ConfigFolder {
             findings.imported(KIND, name);
         } catch (IOException e) {
             throw new Problem(
-                    file + " can't be written (" + e + "); name another folder with --out");
+                    file + " can't be written (" + e + "); choose another directory with --out");
         }
     }
 }

@@ -40,9 +40,7 @@ public final class SourceFiles {
                     new Problem(Problem.Kind.NOT_FOUND, "there is no " + file + "; check the path");
             case AccessDeniedException _ ->
                     new Problem(
-                            "you may not read "
-                                    + file
-                                    + "; copy it, or run this as a user who may");
+                            "permission denied reading " + file + "; copy it, or run this as a user with read access");
             default -> new Problem(file + " can't be read: " + cause.getMessage());
         };
     }

@@ -31,7 +31,7 @@ public final class UserFile {
             findings.dropped(
                     "user",
                     name,
-                    "a name has no colon, control character, surrounding whitespace or leading #");
+                    "a name must have no colon, control character, surrounding whitespace or leading #");
         } else if (hashes.putIfAbsent(name, hash) == null) {
             findings.imported("user", name);
         } else if (!hash.equals(hashes.get(name))) {

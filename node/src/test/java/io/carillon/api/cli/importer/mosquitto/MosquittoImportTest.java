@@ -232,7 +232,7 @@ final class MosquittoImportTest {
                 "allow_anonymous yes|allow_anonymous takes true or false",
                 "max_qos two|max_qos takes a whole number",
                 "connection up|a bridge needs an address",
-                "password_file /elsewhere/passwd|/elsewhere/passwd, which is not there",
+                "password_file /elsewhere/passwd|/elsewhere/passwd, which does not exist",
                 "persistence_file mosquitto.conf|is not a persistence file"
             })
     void aMistakeIsNamed(String conf, String said) {

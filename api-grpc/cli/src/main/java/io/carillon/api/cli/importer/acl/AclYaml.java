@@ -80,7 +80,7 @@ public final class AclYaml {
     public static ImportPlan.GeneratedFile file(String name, String text) {
         if (text.getBytes(UTF_8).length > BYTES_MAX) {
             throw new Problem(
-                    "the access rules exceed 16 MiB; replace rules per user by placeholders, and import again");
+                    "the ACL exceeds 16 MiB; replace per-user rules with placeholders, and import again");
         }
         return new ImportPlan.GeneratedFile(name, text);
     }

@@ -53,7 +53,7 @@ final class Authentication {
                     .changed(
                             "setting",
                             "password_hash_algorithm",
-                            "is not in the export; the salt is taken to precede the password, as by default");
+                            "is not in the export; assuming the default, where the salt precedes the password");
         }
         JsonObject settings = builtIn.orElseGet(JsonObject::new);
         List<String> superusers = new ArrayList<>();
@@ -66,7 +66,7 @@ final class Authentication {
                         .dropped(
                                 "user",
                                 user,
-                                "is of one listener, of a gateway, or of an authenticator that is off");
+                                "belongs to a single listener, a gateway or a disabled authenticator");
                 continue;
             }
             Hashes.addUser(

@@ -65,7 +65,7 @@ final class Authorization {
                 findings.loses(
                         "setting",
                         "no_match",
-                        "not all rules are in the export, so what none allows is denied");
+                        "not all rules are in the export, so requests that match no rule are denied");
             }
         }
     }

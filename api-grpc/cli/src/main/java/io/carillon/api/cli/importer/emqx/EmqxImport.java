@@ -44,7 +44,7 @@ public final class EmqxImport {
         } catch (JsonParseException e) {
             throw unreadable(name, Json.cause(e));
         } catch (IOException | IllegalArgumentException e) {
-            throw unreadable(name, Objects.requireNonNullElse(e.getMessage(), "it is cut short"));
+            throw unreadable(name, Objects.requireNonNullElse(e.getMessage(), "it is truncated"));
         }
         // In EMQX a session is whose who has its client id.
         plan.settings().put("auth.takeover", "any");
@@ -59,9 +59,9 @@ public final class EmqxImport {
                 .loses(
                         "default",
                         "anonymous clients",
-                        "are accepted only from this host and only without authentication, and their user names don't count: see auth.allowAnonymous");
+                        "are accepted only from this host and only if no authentication is configured; their user" + " names are ignored: see auth.allowAnonymous");
         plan.findings().changed("default", "$delayed/ and $exclusive/", "are ordinary topics here");
-        plan.findings().leftOut("state", "sessions", "EMQX exports none: clients subscribe again");
+        plan.findings().leftOut("state", "sessions", "EMQX does not export them: clients must subscribe again");
         return plan;
     }
 
@@ -83,8 +83,6 @@ public final class EmqxImport {
     private static Problem unreadable(String name, String cause) {
         return new Problem(
                 name
-                        + " can't be read as an export of EMQX: "
-                        + cause
-                        + "; name the file that 'emqx ctl data export' has written");
+                        + " can't be read as an export of EMQX: " + cause + "; specify the file written by 'emqx ctl data export'");
     }
 }

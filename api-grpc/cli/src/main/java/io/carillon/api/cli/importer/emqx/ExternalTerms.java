@@ -32,7 +32,7 @@ final class ExternalTerms {
     static Term decode(ByteBuffer in) {
         ExternalTerms terms = new ExternalTerms(in);
         if (terms.unsignedByte() != VERSION) {
-            throw new IllegalArgumentException("no term of Erlang");
+            throw new IllegalArgumentException("not an Erlang term");
         }
         return terms.term(0);
     }

@@ -121,13 +121,13 @@ final class Hashes {
                     .dropped(
                             "user",
                             user,
-                            "logs in by client id; here a password belongs to a user name");
+                            "authenticates by client ID, but Carillon's passwords belong to user names");
         } else if (hash.isEmpty()) {
             plan.findings()
                     .dropped(
                             "user",
                             user,
-                            "its kind of hash can't be checked here: carillonctl user add");
+                            "its hash algorithm is not supported; set a new password with carillonctl user add");
         } else {
             plan.users().add(user, hash.get());
         }

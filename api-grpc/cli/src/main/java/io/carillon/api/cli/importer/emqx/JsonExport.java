@@ -31,7 +31,7 @@ final class JsonExport {
         String version = Json.text(export, "version");
         if (!version.matches("4\\.[34](\\..*)?")) {
             throw new JsonParseException(
-                    "its version is '" + version + "', and of JSON only 4.3 and 4.4 are read");
+                    "its version is '" + version + "', but JSON exports are supported only for 4.3 and 4.4");
         }
         Json.objects(export, "auth_mnesia").forEach(user -> addUser(user, plan));
         if (!Json.objects(export, "auth_mnesia").isEmpty()) {
@@ -125,7 +125,7 @@ final class JsonExport {
                 .loses(
                         "setting",
                         "acl_nomatch",
-                        "not all rules are in the export, so what none allows is forbidden");
+                        "not all rules are in the export, so requests that match no rule are denied");
         rules.finish();
     }
 }

@@ -46,13 +46,7 @@ final class MnesiaBackup {
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "table "
-                            + table
-                            + " is damaged at byte "
-                            + at
-                            + " ("
-                            + Objects.requireNonNullElse(e.getMessage(), "it is cut short")
-                            + ")",
+                    "table " + table + " is corrupt at byte " + at + " (" + Objects.requireNonNullElse(e.getMessage(), "it is truncated") + ")",
                     e);
         }
         return records;
@@ -60,7 +54,7 @@ final class MnesiaBackup {
 
     private static void expect(ByteBuffer in, int magic) {
         if (in.getInt() != magic) {
-            throw new IllegalArgumentException("no backup of Mnesia");
+            throw new IllegalArgumentException("not a Mnesia backup");
         }
     }
 }

@@ -94,7 +94,7 @@ final class StateRecords {
             case "username" -> ban.setKind(Ban.Kind.USER);
             case "peerhost", "peerhost_net" -> ban.setKind(Ban.Kind.NETWORK);
             default -> {
-                plan.findings().leftOut("ban", value, "there are no bans by " + kind + " here");
+                plan.findings().leftOut("ban", value, "bans by " + kind + " are not supported");
                 if (isActive(untilSeconds)) {
                     plan.restrictions()
                             .refuse(

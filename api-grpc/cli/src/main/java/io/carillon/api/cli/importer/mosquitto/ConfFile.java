@@ -72,7 +72,7 @@ final class ConfFile {
             if (words.length < 2 || !words[0].matches("[\\w.-]+")) {
                 throw new Problem(
                         place
-                                + ": expected an option and its value; mend the line, or put # before it");
+                                + ": expected an option and its value; fix the line or comment it out");
             }
             if (!words[0].equals("include_dir")) {
                 add(new Options.Line(words[0], words[1], place));
@@ -186,9 +186,7 @@ final class ConfFile {
                         () ->
                                 new Problem(
                                         Problem.Kind.NOT_FOUND,
-                                        "the configuration names "
-                                                + name
-                                                + ", which is not there; copy it into "
+                                        "the configuration references " + name + ", which does not exist; copy it into "
                                                 + folder));
     }
 

@@ -216,7 +216,7 @@ final class DynamicSecurity {
 
     private <T> List<T> defined(String kind, String name, Map<String, List<T>> definitions) {
         if (!name.isEmpty() && !definitions.containsKey(name)) {
-            plan.findings().leftOut(kind, name, "is named, and the file does not define it");
+            plan.findings().leftOut(kind, name, "is referenced but not defined in the file");
         }
         return definitions.getOrDefault(name, List.of());
     }

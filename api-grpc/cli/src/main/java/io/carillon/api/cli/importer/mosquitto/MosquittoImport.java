@@ -40,16 +40,14 @@ public final class MosquittoImport {
         if (!List.of("", "2.0", "2.1").contains(version)) {
             throw new Problem(
                     Problem.Kind.WRONG_ARGUMENTS,
-                    "--mosquitto-version is 2.0 or 2.1, not '" + version + "'");
+                    "--mosquitto-version must be 2.0 or 2.1, not '" + version + "'");
         }
         Path file = folder.resolve("mosquitto.conf");
         boolean configured = Files.exists(file);
         if (!configured && !Files.exists(folder.resolve("mosquitto.db"))) {
             throw new Problem(
                     Problem.Kind.NOT_FOUND,
-                    "there is neither mosquitto.conf nor mosquitto.db in "
-                            + folder
-                            + "; name the folder that has them, such as /etc/mosquitto");
+                    "there is neither mosquitto.conf nor mosquitto.db in " + folder + "; specify their directory, such as /etc/mosquitto");
         }
         MosquittoImport reader =
                 new MosquittoImport(

@@ -18,13 +18,7 @@ final class Options {
         Problem wrong(String expected) {
             return new Problem(
                     place
-                            + ": "
-                            + key
-                            + " takes "
-                            + expected
-                            + ", not '"
-                            + value
-                            + "'; mend the line");
+                            + ": " + key + " takes " + expected + ", not '" + value + "'; fix the line");
         }
     }
 

@@ -77,15 +77,13 @@ record PersistenceFile(
         if (in.remaining() < HEADER_BYTES || !in.slice(0, MAGIC.capacity()).equals(MAGIC)) {
             throw new Problem(
                     name
-                            + " is not a persistence file of Mosquitto; copy the one that persistence_location has");
+                            + " is not a persistence file of Mosquitto; copy the one in persistence_location");
         }
         int version = in.position(HEADER_BYTES - Integer.BYTES).getInt();
         if (version != 5 && version != 6) {
             throw new Problem(
                     name
-                            + " has format "
-                            + version
-                            + ", and only 5 and 6 are read; start and stop Mosquitto 2.0 on a copy of an older one, which converts it");
+                            + " has format " + version + ", but only 5 and 6 are supported; to convert an older file, start and stop Mosquitto 2.0 on a copy");
         }
         PersistenceFile file =
                 new PersistenceFile(
@@ -102,11 +100,7 @@ record PersistenceFile(
             } catch (BufferUnderflowException | IllegalArgumentException e) {
                 throw new Problem(
                         name
-                                + " is damaged at byte "
-                                + at
-                                + ": "
-                                + Objects.requireNonNullElse(e.getMessage(), "it is cut short")
-                                + "; stop Mosquitto, and copy the file again");
+                                + " is corrupt at byte " + at + ": " + Objects.requireNonNullElse(e.getMessage(), "it is truncated") + "; stop Mosquitto, and copy the file again");
             }
         }
         return file;
