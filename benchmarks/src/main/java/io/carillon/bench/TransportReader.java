@@ -51,7 +51,8 @@ final class TransportReader {
         return switch (written) {
             case "1.2", "1.3" -> "TLSv" + written;
             default ->
-                    throw new UsageException("--tls-version must be 1.2 or 1.3, not '" + written + "'");
+                    throw new UsageException(
+                            "--tls-version must be 1.2 or 1.3, not '" + written + "'");
         };
     }
 

@@ -158,8 +158,7 @@ final class Check {
             Load load = new Load(context, plans, options.seed);
             if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new HarnessException(
-                        "some clients could not connect or subscribe: "
-                                + load.waiting());
+                        "some clients could not connect or subscribe: " + load.waiting());
             }
             log("%d clients on %d nodes".formatted(plans.size(), options.nodes));
             clock.scheduleAtFixedRate(

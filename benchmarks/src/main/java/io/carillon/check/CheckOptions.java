@@ -38,7 +38,8 @@ final class CheckOptions {
     @Option(
             names = "--command",
             paramLabel = "COMMAND",
-            description = "command that runs the broker at --brokers in the foreground, for fault injection")
+            description =
+                    "command that runs the broker at --brokers in the foreground, for fault injection")
     String command = "";
 
     @Option(
@@ -56,7 +57,10 @@ final class CheckOptions {
             description = "duration of load and faults (${DEFAULT-VALUE})")
     int seconds = 60;
 
-    @Option(names = "--seed", paramLabel = "NUMBER", description = "seed of the fault schedule (random)")
+    @Option(
+            names = "--seed",
+            paramLabel = "NUMBER",
+            description = "seed of the fault schedule (random)")
     long seed = ThreadLocalRandom.current().nextInt(1_000_000);
 
     @Option(
@@ -138,7 +142,10 @@ final class CheckOptions {
     @Option(names = "--json", paramLabel = "FILE", description = "writes the verdict as JSON too")
     String json = "";
 
-    @Option(names = "--picture", paramLabel = "FILE", description = "writes a chart of the run, .svg or .png")
+    @Option(
+            names = "--picture",
+            paramLabel = "FILE",
+            description = "writes a chart of the run, .svg or .png")
     String picture = "";
 
     /** Empty if this program starts the nodes. Set by {@link #validate}, as are the next three. */

@@ -16,7 +16,8 @@ import picocli.CommandLine.Mixin;
 /** The program {@code compare}. */
 @Command(
         name = "compare",
-        description = "Compares Carillon with other brokers on this machine. A LIST is comma-separated.",
+        description =
+                "Compares Carillon with other brokers on this machine. A LIST is comma-separated.",
         footer =
                 "Ends with 0; with 1 where messages were lost, doubled or reordered by Carillon;"
                         + " with 2 where nothing could be compared.",

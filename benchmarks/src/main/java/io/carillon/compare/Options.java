@@ -23,7 +23,10 @@ final class Options {
             description = "runs of each load per broker (3)")
     private @Nullable Integer rounds;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", description = "measurement time per run (10)")
+    @Option(
+            names = "--seconds",
+            paramLabel = "SECONDS",
+            description = "measurement time per run (10)")
     private @Nullable Integer seconds;
 
     @Option(names = "--warmup", paramLabel = "SECONDS", description = "warm-up time per run (5)")

@@ -9,6 +9,7 @@ import io.carillon.config.cluster.DiscoveryConfig;
 import io.carillon.config.cluster.PeerTlsConfig;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.schema.BindAddress;
+import io.carillon.config.schema.KeyTable;
 import io.carillon.pem.KeyPassword;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,36 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ClusterConfigTest {
     private static final String ENABLED = "cluster.enabled=true";
     private static final String NAMED = "node.name=n1";
+
+    @Test
+    void aliasesSetTheSameKeys() throws ConfigException {
+        CarillonConfig config =
+                Configs.effective(
+                                "cluster: {initialMembers: [n1, n2, n3], fillBytesPerSecond: 1MiB}",
+                                Map.of("CARILLON_CLUSTER_REBUILDBYTESPERSECOND", "2MiB"),
+                                ENABLED,
+                                NAMED)
+                        .config();
+
+        assertEquals(List.of("n1", "n2", "n3"), config.get(ClusterKeys.FOUNDERS));
+        assertEquals(2 << 20, config.get(ClusterKeys.FILL_BYTES_PER_SECOND));
+        KeyTable.ALIASES.forEach(
+                (alias, path) ->
+                        assertTrue(
+                                CarillonConfig.KEYS
+                                        .find(path)
+                                        .orElseThrow()
+                                        .comment()
+                                        .endsWith(alias),
+                                alias));
+    }
+
+    @Test
+    void aKeyAndItsAliasConflictInOneSource() {
+        assertEquals(
+                "option --set: cluster.tls.ca is an alias of cluster.tls.authority; set only one",
+                Configs.problems("", "cluster.tls.ca=a", "cluster.tls.authority=b").getFirst());
+    }
 
     @Test
     void aNodeOfThree() throws ConfigException {

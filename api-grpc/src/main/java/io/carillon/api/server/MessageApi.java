@@ -161,7 +161,8 @@ final class MessageApi extends MessageServiceImplBase {
         if (slice.getPrefixesCount() > 0 && slice.getLargestCount() == 0) {
             throw new Refused(
                     Code.UNIMPLEMENTED,
-                    "a node of an earlier release cannot list its largest messages; upgrade all nodes, or use" + " carillonctl retained size");
+                    "a node of an earlier release cannot list its largest messages; upgrade all nodes, or use"
+                            + " carillonctl retained size");
         }
     }
 

@@ -34,7 +34,9 @@ final class TransportErrors {
         for (Throwable each = cause; each != null; each = each.getCause()) {
             switch (each) {
                 case CertificateException _ -> {
-                    return "the broker's certificate is not trusted: " + root(each).getMessage() + "; pass its CA with --ca FILE, or skip verification with --insecure";
+                    return "the broker's certificate is not trusted: "
+                            + root(each).getMessage()
+                            + "; pass its CA with --ca FILE, or skip verification with --insecure";
                 }
                 case NotSslRecordException _ -> {
                     return "the broker's response is not TLS; check that this is a TLS port";
@@ -61,7 +63,9 @@ final class TransportErrors {
     private static String webSocket(WebSocketClientHandshakeException refusal) {
         return refusal.response() == null
                 ? "the WebSocket handshake failed: " + refusal.getMessage()
-                : "the broker rejected the WebSocket upgrade with " + refusal.response().status() + "; check --ws-path";
+                : "the broker rejected the WebSocket upgrade with "
+                        + refusal.response().status()
+                        + "; check --ws-path";
     }
 
     private static String tls(String message) {
@@ -71,7 +75,9 @@ final class TransportErrors {
                     + " does that port speak TLS?";
         }
         if (lower.contains("alert") && lower.contains("certificate")) {
-            return "the broker requires a valid client certificate: " + message + "; use --cert and --key";
+            return "the broker requires a valid client certificate: "
+                    + message
+                    + "; use --cert and --key";
         }
         if (lower.contains("version")) {
             return "no common TLS version: " + message + "; try another --tls-version";

@@ -60,7 +60,10 @@ public final class CampaignMain implements Callable<Integer> {
             description = "the round to begin with (${DEFAULT-VALUE})")
     private int first = 1;
 
-    @Option(names = "--add", paramLabel = "FILES", description = "comma-separated earlier results to include")
+    @Option(
+            names = "--add",
+            paramLabel = "FILES",
+            description = "comma-separated earlier results to include")
     private String add = "";
 
     @Option(
@@ -118,7 +121,8 @@ public final class CampaignMain implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (table != null) {
             if (hours > 0 || !add.isEmpty() || !results.isEmpty()) {
-                throw new HarnessException("--table cannot be combined with --hours, --add or --results");
+                throw new HarnessException(
+                        "--table cannot be combined with --hours, --add or --results");
             }
             System.out.print(SideBySide.of(table));
             return KEPT;
@@ -168,7 +172,8 @@ public final class CampaignMain implements Callable<Integer> {
         try {
             ClockTrial.run(work.resolve("clock-trial"));
         } catch (HarnessException e) {
-            System.err.println("carillon-check: clock faults are disabled because " + e.getMessage());
+            System.err.println(
+                    "carillon-check: clock faults are disabled because " + e.getMessage());
             available.remove(Requirement.CLOCKS);
         }
         return available;

@@ -32,18 +32,17 @@ public enum FaultKind {
             Requirement.DISKS,
             "a disk fills up; later space is freed and the node is restarted"),
     DISK_FAILS(1, Requirement.DISKS, "all writes fail; later the node is started again"),
-    HANG_KILL(
-            1, Requirement.DISKS, "kill -9 of a node with a hung disk and many pending writes"),
+    HANG_KILL(1, Requirement.DISKS, "kill -9 of a node with a hung disk and many pending writes"),
     POWER(1, Requirement.DISKS, "power failure with a hung disk: unsynced writes are lost"),
     CLOCK_AHEAD(
             1,
             Requirement.CLOCKS,
             "a node's wall clock is minutes or hours ahead, then right again"),
-    CLOCK_BEHIND(1, Requirement.CLOCKS, "a node's wall clock is minutes or hours behind, then right again"),
-    SCALE(
-            3,
-            Requirement.NOTHING,
-            "a node joins with an empty disk and is later decommissioned"),
+    CLOCK_BEHIND(
+            1,
+            Requirement.CLOCKS,
+            "a node's wall clock is minutes or hours behind, then right again"),
+    SCALE(3, Requirement.NOTHING, "a node joins with an empty disk and is later decommissioned"),
     UPGRADE(
             1,
             Requirement.PROGRAM,

@@ -64,8 +64,8 @@ public final class ClusterKeys {
                     "cluster.founders",
                     Types.list(NodeKeys.NAME.type()),
                     "node-1, node-2, node-3",
-                    "Initial members: the names of all nodes that bootstrap the cluster; defaults to the first"
-                            + " nodes that join");
+                    "Names of all nodes that bootstrap the cluster; defaults to the first nodes that join."
+                            + " Alias: cluster.initialMembers");
 
     public static final Key<String> ZONE =
             KEYS.optional(
@@ -82,7 +82,8 @@ public final class ClusterKeys {
                     "cluster.fillBytesPerSecond",
                     Units.bytes("64KiB", "1TiB"),
                     "32MiB",
-                    "Maximum bytes per second that this node sends in snapshot transfers to rebuild replicas");
+                    "Maximum bytes per second that this node sends in snapshot transfers to rebuild replicas."
+                            + " Alias: cluster.rebuildBytesPerSecond");
 
     public static final Key<Long> COMPARE_EVERY =
             KEYS.of(

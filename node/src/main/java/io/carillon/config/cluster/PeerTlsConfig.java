@@ -43,7 +43,8 @@ public record PeerTlsConfig(
                     PREFIX + "authority",
                     Types.PATH,
                     "nodes-ca.pem",
-                    "Certificate (PEM) of the CA that signs node certificates; use a dedicated CA");
+                    "Certificate (PEM) of the CA that signs node certificates; use a dedicated CA. Alias:"
+                            + " cluster.tls.ca");
 
     /** Those that belong together. */
     static final List<Key<Path>> FILES = List.of(CERTIFICATE, PRIVATE_KEY, AUTHORITY);

@@ -18,6 +18,16 @@ public final class KeyTable {
     public static final Set<String> PARTS_OF_BIND =
             Set.of("port", "host", "address", "ip", "interface", "listen");
 
+    /** Alternative names of keys, mapped to their paths. */
+    public static final Map<String, String> ALIASES =
+            Map.of(
+                    "cluster.initialMembers",
+                    "cluster.founders",
+                    "cluster.rebuildBytesPerSecond",
+                    "cluster.fillBytesPerSecond",
+                    "cluster.tls.ca",
+                    "cluster.tls.authority");
+
     private final List<Section> sections;
     private final Map<String, Key<?>> byPath = new HashMap<>();
     private final Map<String, List<Key<?>>> namedBySection = new HashMap<>();
@@ -137,8 +147,15 @@ public final class KeyTable {
 
     /** Adds the valid settings to the values, and reports the others. */
     public void put(List<Setting> settings, Values values, Problems problems) {
-        for (Setting setting : settings) {
-            if (check(setting, problems)) {
+        for (Setting given : settings) {
+            String path = KeyTable.ALIASES.getOrDefault(given.path(), given.path());
+            Setting setting = new Setting(path, given.text(), given.origin());
+            if (!path.equals(given.path())
+                    && settings.stream().anyMatch(each -> each.path().equals(path))) {
+                problems.add(
+                        given.origin(),
+                        given.path() + " is an alias of " + path + "; set only one");
+            } else if (check(setting, problems)) {
                 values.put(setting);
             }
         }

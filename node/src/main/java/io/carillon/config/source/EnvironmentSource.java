@@ -60,6 +60,11 @@ public final class EnvironmentSource {
     }
 
     private Optional<String> path(String variable) {
+        for (String alias : KeyTable.ALIASES.keySet()) {
+            if (Key.variable(alias).equals(variable)) {
+                return Optional.of(alias);
+            }
+        }
         // Where two keys could be meant, the longer key leaves the shorter name.
         return table.all().stream()
                 .sorted(Comparator.comparingInt((Key<?> key) -> key.path().length()).reversed())

@@ -40,7 +40,9 @@ public final class SourceFiles {
                     new Problem(Problem.Kind.NOT_FOUND, "there is no " + file + "; check the path");
             case AccessDeniedException _ ->
                     new Problem(
-                            "permission denied reading " + file + "; copy it, or run this as a user with read access");
+                            "permission denied reading "
+                                    + file
+                                    + "; copy it, or run this as a user with read access");
             default -> new Problem(file + " can't be read: " + cause.getMessage());
         };
     }

@@ -59,9 +59,14 @@ public final class EmqxImport {
                 .loses(
                         "default",
                         "anonymous clients",
-                        "are accepted only from this host and only if no authentication is configured; their user" + " names are ignored: see auth.allowAnonymous");
+                        "are accepted only from this host and only if no authentication is configured; their user"
+                                + " names are ignored: see auth.allowAnonymous");
         plan.findings().changed("default", "$delayed/ and $exclusive/", "are ordinary topics here");
-        plan.findings().leftOut("state", "sessions", "EMQX does not export them: clients must subscribe again");
+        plan.findings()
+                .leftOut(
+                        "state",
+                        "sessions",
+                        "EMQX does not export them: clients must subscribe again");
         return plan;
     }
 
@@ -83,6 +88,8 @@ public final class EmqxImport {
     private static Problem unreadable(String name, String cause) {
         return new Problem(
                 name
-                        + " can't be read as an export of EMQX: " + cause + "; specify the file written by 'emqx ctl data export'");
+                        + " can't be read as an export of EMQX: "
+                        + cause
+                        + "; specify the file written by 'emqx ctl data export'");
     }
 }

@@ -31,7 +31,9 @@ final class JsonExport {
         String version = Json.text(export, "version");
         if (!version.matches("4\\.[34](\\..*)?")) {
             throw new JsonParseException(
-                    "its version is '" + version + "', but JSON exports are supported only for 4.3 and 4.4");
+                    "its version is '"
+                            + version
+                            + "', but JSON exports are supported only for 4.3 and 4.4");
         }
         Json.objects(export, "auth_mnesia").forEach(user -> addUser(user, plan));
         if (!Json.objects(export, "auth_mnesia").isEmpty()) {

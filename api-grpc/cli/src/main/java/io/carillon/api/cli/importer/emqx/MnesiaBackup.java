@@ -46,7 +46,13 @@ final class MnesiaBackup {
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "table " + table + " is corrupt at byte " + at + " (" + Objects.requireNonNullElse(e.getMessage(), "it is truncated") + ")",
+                    "table "
+                            + table
+                            + " is corrupt at byte "
+                            + at
+                            + " ("
+                            + Objects.requireNonNullElse(e.getMessage(), "it is truncated")
+                            + ")",
                     e);
         }
         return records;

@@ -186,7 +186,9 @@ final class ConfFile {
                         () ->
                                 new Problem(
                                         Problem.Kind.NOT_FOUND,
-                                        "the configuration references " + name + ", which does not exist; copy it into "
+                                        "the configuration references "
+                                                + name
+                                                + ", which does not exist; copy it into "
                                                 + folder));
     }
 

@@ -47,7 +47,9 @@ public final class MosquittoImport {
         if (!configured && !Files.exists(folder.resolve("mosquitto.db"))) {
             throw new Problem(
                     Problem.Kind.NOT_FOUND,
-                    "there is neither mosquitto.conf nor mosquitto.db in " + folder + "; specify their directory, such as /etc/mosquitto");
+                    "there is neither mosquitto.conf nor mosquitto.db in "
+                            + folder
+                            + "; specify their directory, such as /etc/mosquitto");
         }
         MosquittoImport reader =
                 new MosquittoImport(

@@ -18,7 +18,13 @@ final class Options {
         Problem wrong(String expected) {
             return new Problem(
                     place
-                            + ": " + key + " takes " + expected + ", not '" + value + "'; fix the line");
+                            + ": "
+                            + key
+                            + " takes "
+                            + expected
+                            + ", not '"
+                            + value
+                            + "'; fix the line");
         }
     }
 

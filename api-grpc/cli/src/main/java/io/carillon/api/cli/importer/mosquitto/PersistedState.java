@@ -55,7 +55,9 @@ final class PersistedState {
         for (Client client : file.clients()) {
             if (skipped.test(client.id())) {
                 findings.leftOut(
-                        "session", client.id(), "belongs to a bridge, or is excluded by --skip-client");
+                        "session",
+                        client.id(),
+                        "belongs to a bridge, or is excluded by --skip-client");
             } else {
                 sessions.put(client.id(), session(client, provesNames));
             }
@@ -131,7 +133,10 @@ final class PersistedState {
         } else if (staysInFlight(session, delivery.packetId(), stored)) {
             session.addInFlight(message.setPacketId(delivery.packetId()).setReleased(released));
         } else if (released) {
-            findings.leftOut("message in flight", id, "the client has already received it; the pending PUBREL is not sent");
+            findings.leftOut(
+                    "message in flight",
+                    id,
+                    "the client has already received it; the pending PUBREL is not sent");
         } else {
             findings.changed(
                     "message in flight",

@@ -83,7 +83,9 @@ record PersistenceFile(
         if (version != 5 && version != 6) {
             throw new Problem(
                     name
-                            + " has format " + version + ", but only 5 and 6 are supported; to convert an older file, start and stop Mosquitto 2.0 on a copy");
+                            + " has format "
+                            + version
+                            + ", but only 5 and 6 are supported; to convert an older file, start and stop Mosquitto 2.0 on a copy");
         }
         PersistenceFile file =
                 new PersistenceFile(
@@ -100,7 +102,11 @@ record PersistenceFile(
             } catch (BufferUnderflowException | IllegalArgumentException e) {
                 throw new Problem(
                         name
-                                + " is corrupt at byte " + at + ": " + Objects.requireNonNullElse(e.getMessage(), "it is truncated") + "; stop Mosquitto, and copy the file again");
+                                + " is corrupt at byte "
+                                + at
+                                + ": "
+                                + Objects.requireNonNullElse(e.getMessage(), "it is truncated")
+                                + "; stop Mosquitto, and copy the file again");
             }
         }
         return file;

@@ -33,7 +33,9 @@ record TlsFiles(ConfFile conf, Options options, ImportPlan plan) {
         if (certificate.isPresent() != key.isPresent()) {
             throw new Problem(
                     certificateOption
-                            + " and " + keyOption + " must be set together; add the missing one");
+                            + " and "
+                            + keyOption
+                            + " must be set together; add the missing one");
         }
         if (certificate.isPresent() && key.isPresent()) {
             plan.settings().put(prefix + "certificate", certificate.get());
