@@ -1,7 +1,7 @@
 package io.carillon.node;
 
+import io.carillon.cluster.scaling.RequestFiles;
 import io.carillon.config.CarillonConfig;
-import io.carillon.node.cluster.scaling.RequestFiles;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Store;
 import io.carillon.storage.rocks.RocksStore;

@@ -1,15 +1,15 @@
 package io.carillon.node.cluster;
 
 import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.messaging.LateBindings;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.ownership.founding.Bootstrap;
 import io.carillon.cluster.ownership.founding.BootstrapCodec;
 import io.carillon.cluster.ownership.founding.BootstrapLoop;
 import io.carillon.cluster.ownership.founding.BootstrapStore;
+import io.carillon.cluster.protocol.OtherMembers;
 import io.carillon.loop.Loop;
-import io.carillon.node.cluster.members.OtherMembers;
-import io.carillon.node.cluster.messaging.LateBindings;
-import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
-import io.carillon.node.cluster.messaging.PeerMessageType;
 
 /** Connects the founding of a cluster, or the restart of a founded one, to the links. */
 final class BootstrapProtocol {

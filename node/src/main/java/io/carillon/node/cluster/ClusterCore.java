@@ -5,21 +5,22 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.membership.Follower;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.OwnPart;
+import io.carillon.cluster.messaging.LateBindings;
 import io.carillon.cluster.ownership.DrainReport;
 import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.protocol.LiveIncarnations;
+import io.carillon.cluster.protocol.Starts;
+import io.carillon.cluster.scaling.OperatorRequests;
+import io.carillon.cluster.scaling.Scaling;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.loop.Loop;
 import io.carillon.node.cluster.leaders.Leaderships;
 import io.carillon.node.cluster.lease.PublishGate;
-import io.carillon.node.cluster.members.LiveIncarnations;
 import io.carillon.node.cluster.messaging.AdminProtocol;
 import io.carillon.node.cluster.messaging.CoreHost;
-import io.carillon.node.cluster.messaging.LateBindings;
 import io.carillon.node.cluster.messaging.RetainedProtocol;
-import io.carillon.node.cluster.scaling.OperatorRequests;
-import io.carillon.node.cluster.scaling.Scaling;
-import io.carillon.peers.Starts;
+import io.carillon.node.cluster.messaging.TrafficSender;
 import io.carillon.peers.publish.DeduplicatingLoop;
 import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.publish.SharedDeduplication;
@@ -61,6 +62,7 @@ public final class ClusterCore {
     private final SharedDeduplication sharedDeduplication = new SharedDeduplication();
     private final Leaderships leaderships;
     private final OtherNodes admin;
+    private final TrafficSender peers;
     private final ClusterMetrics figures;
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final CompletableFuture<String> expelled = new CompletableFuture<>();
@@ -98,6 +100,7 @@ public final class ClusterCore {
         this.figures = new ClusterMetrics(host);
         this.leaderships = Leaderships.of(settings.self(), shards, loop, ends.sender());
         this.admin = new AdminProtocol(ends.sender(), ends.dispatcher(), this::counted);
+        this.peers = new TrafficSender(ends.sender());
         ends.sender().attachLinks(host.links(), loop);
         ends.replicas().tell(loop, leaderships.announcer());
     }
@@ -112,7 +115,7 @@ public final class ClusterCore {
                 new RemoteRetained(
                         loop,
                         all,
-                        ends.sender(),
+                        peers,
                         leaderships.leaderTable(),
                         shard -> traffic().dispatcher().isShardUnavailable(shard));
         return new RetainedProtocol(host, leaderships.leaderTable(), all, reader);
@@ -138,6 +141,7 @@ public final class ClusterCore {
                 Traffic.of(
                         settings,
                         host,
+                        peers,
                         deliveryLoops,
                         routes,
                         leaderships.leaderTable(),

@@ -1,6 +1,8 @@
 package io.carillon.node.cluster;
 
 import io.carillon.cluster.Epoch;
+import io.carillon.cluster.FailureTimeout;
+import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.Voter;
 import io.carillon.cluster.interest.Interest;
@@ -11,31 +13,33 @@ import io.carillon.cluster.lease.StoredLeaseTerm;
 import io.carillon.cluster.link.message.Delivery;
 import io.carillon.cluster.membership.Members;
 import io.carillon.cluster.membership.MembersListener;
+import io.carillon.cluster.messaging.PeerConnector;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.cluster.ownership.founding.BootstrapLoop;
 import io.carillon.cluster.ownership.founding.BootstrapRecord;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
+import io.carillon.cluster.protocol.DepartedNodes;
+import io.carillon.cluster.protocol.HealthProtocol;
+import io.carillon.cluster.protocol.LeadershipHandover;
+import io.carillon.cluster.protocol.LeaseProtocol;
+import io.carillon.cluster.protocol.LiveIncarnations;
+import io.carillon.cluster.protocol.OtherMembers;
+import io.carillon.cluster.protocol.RouteProtocol;
+import io.carillon.cluster.protocol.Starts;
+import io.carillon.cluster.scaling.OperatorRequests;
+import io.carillon.cluster.scaling.Scaling;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.schema.InvalidValue;
 import io.carillon.loop.Loop;
-import io.carillon.node.cluster.leaders.HealthProtocol;
-import io.carillon.node.cluster.leaders.LeadershipHandover;
 import io.carillon.node.cluster.leaders.Leaderships;
 import io.carillon.node.cluster.leaders.PacedTransfers;
 import io.carillon.node.cluster.leaders.ShardOpener;
-import io.carillon.node.cluster.lease.LeaseProtocol;
 import io.carillon.node.cluster.lease.MissedMessages;
 import io.carillon.node.cluster.lease.PublishGate;
-import io.carillon.node.cluster.members.DepartedNodes;
-import io.carillon.node.cluster.members.LiveIncarnations;
-import io.carillon.node.cluster.members.OtherMembers;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.cluster.messaging.FullDiskProtocol;
-import io.carillon.node.cluster.messaging.PeerConnector;
-import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
-import io.carillon.node.cluster.messaging.PeerMessageType;
-import io.carillon.node.cluster.messaging.PeerSender;
-import io.carillon.node.cluster.messaging.RouteProtocol;
-import io.carillon.node.cluster.scaling.OperatorRequests;
-import io.carillon.node.cluster.scaling.Scaling;
-import io.carillon.peers.Starts;
 import io.carillon.peers.route.Routes;
 import java.util.List;
 import java.util.Set;
@@ -114,6 +118,7 @@ final class ClusterProtocols {
                         dispatcher,
                         settings.self(),
                         terms,
+                        this::termsOf,
                         host,
                         members(),
                         routing,
@@ -159,6 +164,18 @@ final class ClusterProtocols {
         drain = new Drain(settings, sender, readiness, scaling);
         health = new HealthProtocol(host, members(), readiness::isReady, settings.failureTimeout());
         parts.metrics().health(health);
+    }
+
+    private LeaseTerms termsOf(Incarnation peer) {
+        var key = ClusterKeys.FAILURE_TIMEOUT;
+        String timeout = members().settings().at(peer, key.path()).orElse(null);
+        try {
+            return timeout == null
+                    ? LeaseTerms.DEFAULT
+                    : LeaseTerms.of(new FailureTimeout(key.type().parse(timeout)));
+        } catch (InvalidValue _) {
+            return LeaseTerms.DEFAULT; // the shortest, which every release honors
+        }
     }
 
     private void announceLeaders() {

@@ -2,7 +2,7 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.interest.SharedPages;
 import io.carillon.cluster.membership.Members;
-import io.carillon.node.cluster.messaging.HostResolver;
+import io.carillon.cluster.messaging.HostResolver;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;

@@ -2,11 +2,11 @@ package io.carillon.node.cluster;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.cluster.ownership.DrainReport;
-import io.carillon.node.cluster.leaders.LeadershipHandover;
-import io.carillon.node.cluster.messaging.PeerMessageType;
-import io.carillon.node.cluster.messaging.PeerSender;
-import io.carillon.node.cluster.scaling.Scaling;
+import io.carillon.cluster.protocol.LeadershipHandover;
+import io.carillon.cluster.scaling.Scaling;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

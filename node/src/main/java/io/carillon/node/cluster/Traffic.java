@@ -1,13 +1,13 @@
 package io.carillon.node.cluster;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.protocol.LiveIncarnations;
+import io.carillon.cluster.protocol.Starts;
 import io.carillon.loop.Loop;
 import io.carillon.node.cluster.leaders.LeaderTable;
 import io.carillon.node.cluster.lease.DeliveryGate;
-import io.carillon.node.cluster.members.LiveIncarnations;
 import io.carillon.node.cluster.messaging.CoreHost;
-import io.carillon.node.cluster.messaging.PeerSender;
-import io.carillon.peers.Starts;
+import io.carillon.peers.Peers;
 import io.carillon.peers.publish.LocalSharedMembers;
 import io.carillon.peers.publish.PeerPublishReceiver;
 import io.carillon.peers.publish.PublishDispatcher;
@@ -33,6 +33,7 @@ record Traffic(
     static Traffic of(
             CoreSettings settings,
             CoreHost host,
+            Peers sender,
             DeliveryLoops deliveryLoops,
             Routes routes,
             LeaderTable leaders,
@@ -42,7 +43,7 @@ record Traffic(
             Starts starts,
             SharedDeduplication sharedDeduplication) {
         Loop loop = host.loop();
-        PeerSender sender = host.ends().sender();
+
         LocalSharedMembers members =
                 new LocalSharedMembers(
                         routes.trie(),

@@ -2,6 +2,7 @@ package io.carillon.peers.publish;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.interest.InFlightWork;
+import io.carillon.cluster.protocol.Starts;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.AnyThread;
@@ -14,7 +15,6 @@ import io.carillon.peers.PeerMessage.AllStored;
 import io.carillon.peers.PeerMessage.Stored;
 import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
-import io.carillon.peers.Starts;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.record.SelectedMember;
 import io.carillon.record.SelectedMember.InShard;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.protocol.Starts;
 import io.carillon.cluster.replication.LocalLog;
 import io.carillon.cluster.replication.LocalLogSettings;
 import io.carillon.cluster.replication.SyncPolicy;
@@ -22,7 +23,6 @@ import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.peers.PeerMessage.Stored;
 import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
-import io.carillon.peers.Starts;
 import io.carillon.peers.route.PeerNode;
 import io.carillon.record.SelectedMember;
 import io.carillon.record.ShardRecord;

@@ -2,13 +2,14 @@ package io.carillon.node.cluster.leaders;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.cluster.ownership.Leaders;
 import io.carillon.cluster.ownership.LeadershipAnnouncer;
 import io.carillon.cluster.ownership.OwnershipBytes;
+import io.carillon.cluster.protocol.OwnershipMap;
 import io.carillon.loop.Loop;
-import io.carillon.node.cluster.messaging.PeerMessageDispatcher;
-import io.carillon.node.cluster.messaging.PeerMessageType;
-import io.carillon.node.cluster.messaging.PeerSender;
 import java.nio.ByteBuffer;
 
 /**

@@ -2,12 +2,12 @@ package io.carillon.node.cluster.leaders;
 
 import io.carillon.cluster.link.frame.Versions;
 import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.ownership.Leaders;
 import io.carillon.cluster.ownership.Ownership;
 import io.carillon.cluster.ownership.Transfer;
 import io.carillon.cluster.ownership.Transfers;
 import io.carillon.node.cluster.messaging.CoreHost;
-import io.carillon.node.cluster.messaging.PeerMessageType;
 import io.carillon.shard.Shards;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-/** Tracks the leaders of shards, opens this node's replicas, and hands leaderships over. */
+/** Tracks the leaders of shards, opens replicas, and paces leadership transfers. */
 @NullMarked
 package io.carillon.node.cluster.leaders;
 

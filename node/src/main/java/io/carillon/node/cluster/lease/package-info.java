@@ -1,4 +1,4 @@
-/** Obtains this node's lease, and holds messages back while it has none. */
+/** Holds messages back while this node has no lease. */
 @NullMarked
 package io.carillon.node.cluster.lease;
 

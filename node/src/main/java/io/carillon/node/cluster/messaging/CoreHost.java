@@ -1,6 +1,8 @@
 package io.carillon.node.cluster.messaging;
 
 import io.carillon.cluster.link.PeerLinks;
+import io.carillon.cluster.messaging.LateBindings;
+import io.carillon.cluster.messaging.ProtocolHost;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.loop.Loop;
 import io.carillon.metadata.FeatureLevel;
@@ -28,7 +30,8 @@ public record CoreHost(
         PeerLinks links,
         RaftLog<ShardRecord> log,
         LateBindings ends,
-        ReplicatedMetadata metadata) {
+        ReplicatedMetadata metadata)
+        implements ProtocolHost {
     public FeatureLevel features() {
         return metadata.features();
     }

@@ -2,6 +2,9 @@ package io.carillon.node.cluster.messaging;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.cluster.ownership.Leaders;
 import io.carillon.cluster.ownership.Ownership;
 import io.carillon.loop.Loop;

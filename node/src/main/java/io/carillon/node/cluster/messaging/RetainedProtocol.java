@@ -2,6 +2,9 @@ package io.carillon.node.cluster.messaging;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.ShardLeaders;

@@ -1,4 +1,4 @@
-/** Sends messages to other nodes over the links, and dispatches those that arrive. */
+/** Carries MQTT traffic, retained lookups, disk state and admin requests between nodes. */
 @NullMarked
 package io.carillon.node.cluster.messaging;
 

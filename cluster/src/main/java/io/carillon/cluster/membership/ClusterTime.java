@@ -1,0 +1,160 @@
+package io.carillon.cluster.membership;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.loop.GuardedClock;
+import io.carillon.loop.Loop;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The time of day that all nodes have, so that a deadline means the same at each of them: that of
+ * the machine in the middle. Nodes tell each other by how much their machines' clocks are ahead of
+ * a time that they share. On the loop, but for the time itself.
+ */
+public final class ClusterTime implements InstantSource, OwnPart, Follower {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+    private static final String AHEAD = "ahead";
+    private static final long INTERVAL_MILLIS = 1_000;
+
+    /** Smaller changes are not told. */
+    private static final long CHANGE_MILLIS = 100;
+
+    /** From then on somebody should see to that clock. */
+    private static final long WRONG_MILLIS = 1_000;
+
+    private final InstantSource machine;
+    private final LongSupplier sharedMillis;
+    private final Members members;
+    private final GuardedClock clock;
+    private final BooleanSupplier isServing;
+
+    /** By how much the machine of each node is ahead of the shared time. */
+    private final Map<NodeId, Long> ahead = new HashMap<>();
+
+    private volatile long middle;
+    private boolean isWrong;
+
+    /**
+     * Is the time of this machine until others are heard.
+     *
+     * @param sharedMillis a time that all nodes have alike, whether it is right or not
+     * @param clock what this node goes by: follows at once until it serves, and carefully then
+     */
+    public ClusterTime(
+            InstantSource machine,
+            LongSupplier sharedMillis,
+            Members members,
+            GuardedClock clock,
+            BooleanSupplier isServing) {
+        this.machine = machine;
+        this.sharedMillis = sharedMillis;
+        this.members = members;
+        this.clock = clock;
+        this.isServing = isServing;
+        this.middle = aheadNow();
+        ahead.put(members.self(), middle);
+    }
+
+    /** Tells the others by how much this machine is ahead, from now on. */
+    public void shareThrough(SharedMap map, Loop loop) {
+        loop.schedule(INTERVAL_MILLIS, () -> shareThrough(map, loop));
+        long now = aheadNow();
+        if (Math.abs(now - own()) >= CHANGE_MILLIS) {
+            ahead.put(members.self(), now);
+            map.put(AHEAD, bytes(now));
+        }
+        choose();
+        warn(now - middle);
+    }
+
+    private long aheadNow() {
+        return machine.millis() - sharedMillis.getAsLong();
+    }
+
+    private long own() {
+        return ahead.getOrDefault(members.self(), 0L);
+    }
+
+    private void choose() {
+        List<Long> all =
+                members.present().stream()
+                        .map(peer -> ahead.get(peer.node()))
+                        .filter(Objects::nonNull)
+                        .sorted()
+                        .toList();
+        if (!all.isEmpty()) {
+            middle = all.get((all.size() - 1) / 2);
+        }
+        if (!isServing.getAsBoolean()) {
+            clock.follow(this);
+        }
+    }
+
+    private void warn(long aheadMillis) {
+        boolean was = isWrong;
+        isWrong = Math.abs(aheadMillis) >= WRONG_MILLIS;
+        if (isWrong && !was) {
+            LOG.warn(
+                    "this machine's clock is {} s {} those of most nodes: sessions and messages end"
+                            + " by theirs; see that NTP runs here",
+                    Math.abs(aheadMillis) / 1_000.0,
+                    aheadMillis > 0 ? "ahead of" : "behind");
+        } else if (was && !isWrong) {
+            LOG.info("this machine's clock agrees with those of most nodes");
+        }
+    }
+
+    @Override
+    public long millis() {
+        return sharedMillis.getAsLong() + middle;
+    }
+
+    @Override
+    public Instant instant() {
+        return Instant.ofEpochMilli(millis());
+    }
+
+    private static byte[] bytes(long value) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+    }
+
+    @Override
+    public Iterator<Map.Entry<String, byte[]>> entries() {
+        return Map.of(AHEAD, bytes(own())).entrySet().iterator();
+    }
+
+    @Override
+    public boolean has(String key) {
+        return key.equals(AHEAD);
+    }
+
+    @Override
+    public void begin(NodeId owner) {
+        // What it says is taken as it comes.
+    }
+
+    @Override
+    public void changed(NodeId owner, Map<String, byte[]> put, Set<String> removed) {
+        byte[] told = put.get(AHEAD);
+        if (told != null && told.length >= Long.BYTES) {
+            ahead.put(owner, ByteBuffer.wrap(told).getLong());
+            choose();
+        }
+    }
+
+    @Override
+    public void complete(NodeId owner) {
+        // A node of an earlier release says nothing, and goes by its own clock.
+    }
+}

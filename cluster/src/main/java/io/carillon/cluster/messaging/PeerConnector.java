@@ -1,0 +1,126 @@
+package io.carillon.cluster.messaging;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.PeerLink;
+import io.carillon.cluster.link.PeerLinks;
+import io.carillon.cluster.membership.MembersListener;
+import io.carillon.cluster.membership.Peer;
+import io.carillon.loop.Loop;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Links to the other members: opened and given up as they come and go. While there is no connection
+ * to one its name is looked up again and again: name services learn of a node after its start, and
+ * may tell where it was before. On the cluster loop.
+ */
+public final class PeerConnector implements MembersListener {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+    static final long LOOKUP_MILLIS = 2_000;
+
+    private final Loop loop;
+    private final PeerLinks links;
+    private final HostResolver lookup;
+    private final Consumer<NodeId> met;
+    private final Map<NodeId, Search> searches = new HashMap<>();
+
+    /** Of one stay of a node as a member. */
+    private static final class Search {
+        private final Peer peer;
+        private boolean toldUnknown;
+        private boolean met;
+
+        Search(Peer peer) {
+            this.peer = peer;
+        }
+    }
+
+    /**
+     * Links to nobody.
+     *
+     * @param met told of a node to which there is a link from now on
+     */
+    public PeerConnector(Loop loop, PeerLinks links, HostResolver lookup, Consumer<NodeId> met) {
+        this.loop = loop;
+        this.links = links;
+        this.lookup = lookup;
+        this.met = met;
+    }
+
+    @Override
+    public void joined(Peer peer) {
+        Search search = new Search(peer);
+        searches.put(peer.node(), search);
+        look(search);
+    }
+
+    @Override
+    public void left(Peer peer) {
+        searches.remove(peer.node());
+        links.disconnect(peer.node());
+    }
+
+    private void look(Search search) {
+        if (!isCurrent(search)) {
+            return;
+        }
+        if (links.link(search.peer.node()).filter(PeerLink::isUp).isPresent()) {
+            lookLater(search);
+        } else {
+            find(search.peer, found -> found(search, found));
+        }
+    }
+
+    private void found(Search search, InetSocketAddress found) {
+        if (!isCurrent(search)) {
+            return;
+        }
+        Peer peer = search.peer;
+        if (!found.isUnresolved()) {
+            links.connect(peer.node(), found);
+            if (!search.met) {
+                search.met = true;
+                met.accept(peer.node());
+            }
+        } else if (!search.toldUnknown) {
+            search.toldUnknown = true;
+            LOG.warn(
+                    "node {} says it is at {}, and there is no such host yet: it is looked up again"
+                            + " every {} s",
+                    peer.node(),
+                    peer.address(),
+                    LOOKUP_MILLIS / 1_000);
+        }
+        lookLater(search);
+    }
+
+    private void lookLater(Search search) {
+        loop.schedule(LOOKUP_MILLIS, () -> look(search));
+    }
+
+    private boolean isCurrent(Search search) {
+        return searches.get(search.peer.node()) == search;
+    }
+
+    /**
+     * Finds out whether the process of a node has ended; answers on the loop, once or, if its host
+     * does not tell, never.
+     */
+    public void probeProcessEnded(Peer peer, Consumer<Boolean> answer) {
+        find(
+                peer,
+                found -> {
+                    if (!found.isUnresolved()) {
+                        links.probeProcessEnded(found, answer);
+                    }
+                });
+    }
+
+    private void find(Peer peer, Consumer<InetSocketAddress> then) {
+        lookup.find(peer.address(), found -> loop.offer(() -> then.accept(found)));
+    }
+}

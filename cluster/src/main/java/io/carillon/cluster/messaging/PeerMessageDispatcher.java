@@ -1,0 +1,176 @@
+package io.carillon.cluster.messaging;
+
+import io.carillon.cluster.Incarnation;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.inbound.Batch;
+import io.carillon.cluster.link.inbound.PeerHandler;
+import io.carillon.cluster.link.message.Message;
+import io.carillon.cluster.link.message.ReliableMessage;
+import io.carillon.cluster.link.peer.PeerListener;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings what comes over the links to the part that it is for. Until it is opened it holds all
+ * back, in its order: the links bound how much that can be. On the cluster loop.
+ */
+public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+
+    /** Takes the bodies of one kind; a body is valid during the call only. */
+    public interface Taker extends BiConsumer<NodeId, ByteBuffer> {}
+
+    /** The same, for who asks by which start of the node it was sent. */
+    public interface StartTaker {
+        void accept(NodeId from, Incarnation start, ByteBuffer body);
+    }
+
+    /** Answers questions of other nodes. */
+    public interface Answerer extends BiConsumer<NodeId, Message.Asked> {}
+
+    private final @Nullable StartTaker[] takers = new @Nullable StartTaker[PeerMessageType.COUNT];
+    private final boolean[] ofMembers = new boolean[PeerMessageType.COUNT];
+    private BiPredicate<NodeId, Incarnation> members = (_, _) -> true;
+    private final List<BiConsumer<NodeId, Incarnation>> up = new ArrayList<>();
+    private final List<Consumer<NodeId>> down = new ArrayList<>();
+    private List<Runnable> early = new ArrayList<>();
+    private final @Nullable Answerer[] answerers = new @Nullable Answerer[PeerMessageType.COUNT];
+    private final @Nullable Taker[] tooLarge = new @Nullable Taker[PeerMessageType.COUNT];
+    private boolean open;
+
+    public void on(byte kind, Taker taker) {
+        on(kind, (from, _, body) -> taker.accept(from, body));
+    }
+
+    public void on(byte kind, StartTaker taker) {
+        takers[kind] = taker;
+    }
+
+    /**
+     * The same, but only what comes of a member, by the start that is one: who is not yet, or not
+     * any more, hears {@link PeerMessageType#MET} once it is, and tells it again.
+     */
+    public void onMember(byte kind, Taker taker) {
+        on(kind, taker);
+        ofMembers[kind] = true;
+    }
+
+    /** Who is a member, and by which start. */
+    public void members(BiPredicate<NodeId, Incarnation> are) {
+        members = are;
+    }
+
+    public void onQuestion(byte kind, Answerer answerer) {
+        answerers[kind] = answerer;
+    }
+
+    public void onUp(Consumer<NodeId> listener) {
+        onUp((peer, _) -> listener.accept(peer));
+    }
+
+    public void onUp(BiConsumer<NodeId, Incarnation> listener) {
+        up.add(listener);
+    }
+
+    public void onDown(Consumer<NodeId> listener) {
+        down.add(listener);
+    }
+
+    /** Told what of that kind a node was not sent, since it takes nothing so large. */
+    public void onTooLarge(byte kind, Taker listener) {
+        tooLarge[kind] = listener;
+    }
+
+    /** All parts are there. */
+    public void open() {
+        open = true;
+        List<Runnable> waiting = early;
+        early = List.of();
+        waiting.forEach(Runnable::run);
+    }
+
+    @Override
+    public void received(Batch batch) {
+        whenOpen(() -> take(batch));
+    }
+
+    @Override
+    public void up(NodeId peer, Incarnation incarnation) {
+        whenOpen(() -> up.forEach(each -> each.accept(peer, incarnation)));
+    }
+
+    @Override
+    public void down(NodeId peer, String reason) {
+        whenOpen(() -> down.forEach(each -> each.accept(peer)));
+    }
+
+    /** What a node that is gone did not take: whoever sent it hears that the node is gone. */
+    @Override
+    public void returned(NodeId peer, List<ReliableMessage> messages) {
+        LOG.debug("{} messages for {} are not taken", messages.size(), peer);
+    }
+
+    @Override
+    public void tooLarge(NodeId peer, byte kind, byte[] body) {
+        Taker taker = tooLarge[kind];
+        if (taker != null) {
+            whenOpen(() -> taker.accept(peer, ByteBuffer.wrap(body)));
+        }
+    }
+
+    /** The rest of a body, to keep. */
+    public static byte[] copy(ByteBuffer body) {
+        byte[] bytes = new byte[body.remaining()];
+        body.get(bytes);
+        return bytes;
+    }
+
+    private void whenOpen(Runnable event) {
+        if (open) {
+            event.run();
+        } else {
+            early.add(event);
+        }
+    }
+
+    private void take(Batch batch) {
+        boolean isMember = members.test(batch.from(), batch.incarnation());
+        for (Message message : batch.messages()) {
+            try {
+                take(batch.from(), batch.incarnation(), isMember, message);
+            } catch (RuntimeException e) {
+                LOG.error("a message of node {} is lost on a fault", batch.from(), e);
+            }
+        }
+        batch.done();
+    }
+
+    private void take(NodeId from, Incarnation start, boolean isMember, Message message) {
+        switch (message) {
+            case Message.Told(byte kind, ByteBuffer body) -> {
+                StartTaker taker = kind >= 0 && kind < takers.length ? takers[kind] : null;
+                if (taker == null) {
+                    LOG.warn("a message of kind {} of node {} is of a later release", kind, from);
+                } else if (isMember || !ofMembers[kind]) {
+                    taker.accept(from, start, body);
+                }
+            }
+            case Message.Asked asked -> {
+                byte kind = asked.kind();
+                Answerer answers = kind >= 0 && kind < answerers.length ? answerers[kind] : null;
+                if (answers == null) {
+                    asked.refuse("this release does not know questions of that kind");
+                } else {
+                    answers.accept(from, asked);
+                }
+            }
+        }
+    }
+}

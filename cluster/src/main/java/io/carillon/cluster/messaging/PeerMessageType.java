@@ -1,0 +1,57 @@
+package io.carillon.cluster.messaging;
+
+/** The type of a message between nodes: its first byte on the link. Numbers are for ever. */
+public final class PeerMessageType {
+    /** A frame of a shard's log; may be lost. */
+    public static final byte LOG = 1;
+
+    /** What is wanted where; kept. */
+    public static final byte ROUTES = 2;
+
+    /** Who leads a shard; kept. */
+    public static final byte LEADERS = 3;
+
+    /** Publications and sessions; kept, but for QoS 0. */
+    public static final byte TRAFFIC = 4;
+
+    /** How far the founding of the cluster is; may be lost. */
+    public static final byte FOUNDING = 5;
+
+    /** A question of {@link #TRAFFIC}. */
+    public static final byte QUESTION = 6;
+
+    /** The node is about to stop, and to lead nothing any more; kept. */
+    public static final byte LEAVING = 7;
+
+    /** The node has made its link anew: what came before, it will not answer any more; kept. */
+    public static final byte MET = 8;
+
+    /** Whether the node leaves, and which it says are gone for good; may be lost. */
+    public static final byte INTENTION = 9;
+
+    /** The node does not act on what it knows any more: nobody need wait for it; kept. */
+    public static final byte DONE = 10;
+
+    /** A question of the admin API. */
+    public static final byte ADMIN = 11;
+
+    /** Whether the node's disk is nearly full; kept. */
+    public static final byte DISK = 12;
+
+    /**
+     * Whether the node is ready and how responsive it is; lossy. As a request: answered once a
+     * shard is loaded there.
+     */
+    public static final byte HEALTH = 13;
+
+    /** The metadata store: calls, and lossy probes. */
+    public static final byte METADATA = 14;
+
+    /** A request: which of the shards led there may have retained topics with these prefixes? */
+    public static final byte RETAINED_PROBE = 20;
+
+    /** Kinds that this release knows are below. */
+    static final int COUNT = 21;
+
+    private PeerMessageType() {}
+}

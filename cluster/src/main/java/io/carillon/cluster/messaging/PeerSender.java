@@ -1,0 +1,155 @@
+package io.carillon.cluster.messaging;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.ShardId;
+import io.carillon.cluster.interest.PeerStreams;
+import io.carillon.cluster.link.PeerLink;
+import io.carillon.cluster.link.PeerLinks;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.replication.raft.group.RaftTransport;
+import io.carillon.loop.AnyThread;
+import io.carillon.loop.Loop;
+import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Sends typed messages and requests over the links. On the cluster loop. */
+public final class PeerSender implements PeerStreams, RaftTransport {
+    private static final int LOG_HEADER_BYTES = Short.BYTES + Long.BYTES;
+
+    private final NodeId self;
+    private Consumer<NodeId> closeBatch = _ -> {};
+    private Runnable closeBatches = () -> {};
+
+    /** Set once, before anything is sent: the links need to be told who takes what comes. */
+    private volatile @Nullable PeerLinks links;
+
+    private @Nullable Loop loop;
+    private Predicate<NodeId> leaving = _ -> false;
+    private boolean flushComes;
+
+    PeerSender(NodeId self) {
+        this.self = self;
+    }
+
+    public void attachLinks(PeerLinks opened, Loop clusterLoop) {
+        loop = clusterLoop;
+        links = opened;
+    }
+
+    /** Lets a caller batch messages: its batch is closed before any other message to that node. */
+    public void batchWith(Consumer<NodeId> closeOne, Runnable closeAll) {
+        closeBatch = closeOne;
+        closeBatches = closeAll;
+    }
+
+    public NodeId self() {
+        return self;
+    }
+
+    /** Whether it is a member of the cluster now, reached or not. */
+    public boolean isThere(NodeId node) {
+        return link(node) != null;
+    }
+
+    /** Who has left and may not know it. */
+    public void leaving(Predicate<NodeId> are) {
+        leaving = are;
+    }
+
+    public boolean mayServe(NodeId node) {
+        return isThere(node) || leaving.test(node);
+    }
+
+    /** Sends a request behind the publications that are batched for the node. */
+    public CompletableFuture<byte[]> askInOrder(
+            NodeId to, byte kind, byte[] request, long timeoutMillis) {
+        closeBatch.accept(to);
+        return ask(to, kind, request, timeoutMillis);
+    }
+
+    /** Asks a node; the answer comes on the cluster loop. */
+    @AnyThread
+    public CompletableFuture<byte[]> ask(
+            NodeId to, byte kind, byte[] question, long timeoutMillis) {
+        PeerLink link = link(to);
+        return link == null
+                ? CompletableFuture.failedFuture(
+                        new IllegalStateException("node " + to + " is not there"))
+                : link.call(kind, question, timeoutMillis);
+    }
+
+    @Override
+    public boolean send(NodeId peer, byte[] message) {
+        return offer(peer, Delivery.KEPT, PeerMessageType.ROUTES, message);
+    }
+
+    /** Tells all nodes that are there. */
+    public void tellAll(Delivery delivery, byte kind, byte[] body) {
+        others().forEach(node -> offer(node, delivery, kind, body));
+    }
+
+    /** The other nodes that are there. */
+    public Set<NodeId> others() {
+        PeerLinks opened = links;
+        return opened == null ? Set.of() : opened.stats().keySet();
+    }
+
+    public boolean offer(NodeId to, Delivery delivery, byte kind, byte[] body) {
+        PeerLink link = link(to);
+        if (link == null) {
+            return false;
+        }
+        closeBatch.accept(to);
+        boolean taken = link.offer(delivery, kind, body);
+        flushAtTurnEnd();
+        return taken;
+    }
+
+    /** {@inheritDoc} On the loops of the shards. */
+    @Override
+    @AnyThread
+    public void send(NodeId to, ShardId shard, long generation, byte[] frame) {
+        PeerLink link = link(to);
+        if (link != null) {
+            byte[] body =
+                    ByteBuffer.allocate(LOG_HEADER_BYTES + frame.length)
+                            .putShort((short) shard.number())
+                            .putLong(generation)
+                            .put(frame)
+                            .array();
+            link.offer(Delivery.URGENT, PeerMessageType.LOG, body);
+        }
+    }
+
+    @Override
+    @AnyThread
+    public void flush() {
+        PeerLinks opened = links;
+        if (opened != null) {
+            opened.flush();
+        }
+    }
+
+    public @Nullable PeerLink link(NodeId node) {
+        PeerLinks opened = links;
+        return opened == null ? null : opened.link(node).orElse(null);
+    }
+
+    public void flushAtTurnEnd() {
+        Loop turns = loop;
+        if (!flushComes && turns != null) {
+            flushComes = true;
+            turns.atTurnEnd(this::turnEnded);
+        }
+    }
+
+    private void turnEnded() {
+        flushComes = false;
+        closeBatches.run();
+        flush();
+    }
+}

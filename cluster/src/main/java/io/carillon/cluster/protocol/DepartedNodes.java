@@ -1,0 +1,105 @@
+package io.carillon.cluster.protocol;
+
+import io.carillon.cluster.Incarnation;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.membership.MembersListener;
+import io.carillon.cluster.membership.Peer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Nodes that have left and may not know it: until their lease is over they go on telling their
+ * clients what they have stored. So nobody else may take a client's place, nor its will be
+ * published, before that; or before the node's process is known to have ended. On the cluster loop.
+ */
+public final class DepartedNodes implements MembersListener {
+    private final Function<NodeId, Runnable> gone;
+    private final BiConsumer<Peer, Consumer<Boolean>> isDeserted;
+    private final BiConsumer<NodeId, Runnable> outlast;
+    private final Consumer<NodeId> ended;
+    private final LiveIncarnations incarnations;
+
+    /** The members. */
+    private final Map<NodeId, Incarnation> there = new HashMap<>();
+
+    private final Map<NodeId, Farewell> open = new HashMap<>();
+
+    private record Farewell(Peer peer, Runnable then) {}
+
+    /**
+     * Nobody has left.
+     *
+     * @param gone told of a node that has left, or was started anew; returns what is to be done
+     *     once it acts on nothing of before
+     * @param isDeserted tells whether the process of a node has ended
+     * @param outlast runs a task once a node that has left acts on nothing of before
+     * @param ended told of a node whose process has ended
+     * @param incarnations kept: the starts that are members, or may act on what they were
+     */
+    public DepartedNodes(
+            Function<NodeId, Runnable> gone,
+            BiConsumer<Peer, Consumer<Boolean>> isDeserted,
+            BiConsumer<NodeId, Runnable> outlast,
+            Consumer<NodeId> ended,
+            LiveIncarnations incarnations) {
+        this.gone = gone;
+        this.isDeserted = isDeserted;
+        this.outlast = outlast;
+        this.ended = ended;
+        this.incarnations = incarnations;
+    }
+
+    /** Those that may act on what they were. */
+    public Set<NodeId> open() {
+        return open.keySet();
+    }
+
+    @Override
+    public void left(Peer peer) {
+        there.remove(peer.node());
+        Runnable then = gone.apply(peer.node());
+        end(open.get(peer.node()));
+        Farewell farewell = new Farewell(peer, then);
+        open.put(peer.node(), farewell);
+        isDeserted.accept(peer, deserted -> answered(farewell, deserted));
+        outlast.accept(peer.node(), () -> end(farewell));
+    }
+
+    private void answered(Farewell farewell, boolean deserted) {
+        if (deserted && isOpen(farewell)) {
+            ended.accept(farewell.peer().node());
+            end(farewell);
+        }
+    }
+
+    /** Earlier starts of the node have ended, as a disk is open once. */
+    @Override
+    public void joined(Peer peer) {
+        there.put(peer.node(), peer.incarnation());
+        incarnations.joined(peer.incarnation());
+        Farewell former = open.get(peer.node());
+        if (former != null && !former.peer().incarnation().equals(peer.incarnation())) {
+            end(former);
+        }
+    }
+
+    private boolean isOpen(Farewell farewell) {
+        return farewell.equals(open.get(farewell.peer().node()));
+    }
+
+    private void end(@Nullable Farewell farewell) {
+        if (farewell == null || !open.remove(farewell.peer().node(), farewell)) {
+            return;
+        }
+        Incarnation left = farewell.peer().incarnation();
+        if (!left.equals(there.get(farewell.peer().node()))) {
+            incarnations.left(left);
+        }
+        farewell.then().run();
+    }
+}

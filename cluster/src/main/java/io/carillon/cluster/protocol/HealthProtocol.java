@@ -1,0 +1,157 @@
+package io.carillon.cluster.protocol;
+
+import io.carillon.cluster.FailureTimeout;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.PeerLink;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.ProtocolHost;
+import io.carillon.cluster.ownership.NodeHealth;
+import io.carillon.cluster.ownership.SlowNodeDetector;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Measures how responsive this node is, and exchanges {@link NodeHealth} reports with the others.
+ * The delay is how late timers fire (CPU starvation, pauses) or the round trip to the nearest peer
+ * (a slow network), whichever is longer. On the cluster loop.
+ */
+public final class HealthProtocol {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+
+    /** Not a round number, to stay out of phase with periodic CPU throttling. */
+    private static final long PROBE_MILLIS = 130;
+
+    private static final long SLOW_MILLIS = 100;
+    private static final long SAMPLE_MILLIS = 900;
+    private static final long REPORT_AGE_MILLIS_MAX = 4_000;
+
+    private record Report(NodeHealth health, long receivedMillis) {}
+
+    private final ProtocolHost host;
+    private final Members members;
+    private final BooleanSupplier ready;
+    private final SlowNodeDetector detector;
+    private final Map<NodeId, Report> reports = new HashMap<>();
+    private volatile NodeHealth own = new NodeHealth(false, false, 0);
+
+    /** Starting up is slow, and says nothing about the node. */
+    private boolean wasReady;
+
+    private long sampledMillis;
+    private long lateMillis;
+    private int probes;
+
+    /** Starts measuring and reporting. */
+    public HealthProtocol(
+            ProtocolHost host, Members members, BooleanSupplier ready, FailureTimeout timeout) {
+        this.host = host;
+        this.members = members;
+        this.ready = ready;
+        this.detector = new SlowNodeDetector(timeout.scale(SLOW_MILLIS));
+        this.sampledMillis = now();
+        host.ends()
+                .dispatcher()
+                .onMember(
+                        PeerMessageType.HEALTH,
+                        (from, body) ->
+                                reports.put(from, new Report(NodeHealth.read(body), now())));
+        host.ends().dispatcher().onDown(reports::remove);
+        scheduleProbe();
+    }
+
+    /** This node's latest report. Any thread. */
+    public NodeHealth own() {
+        return own;
+    }
+
+    /** Whether a node is ready and not slow. One of an older release is assumed to be. */
+    boolean canLead(NodeId node) {
+        if (node.equals(members.self())) {
+            return own.canLead();
+        }
+        Report report = reports.get(node);
+        return report == null
+                ? host.links().link(node).filter(HealthProtocol::isOlder).isPresent()
+                : report.health().canLead();
+    }
+
+    private static boolean isOlder(PeerLink link) {
+        return link.isUp() && link.version() < Versions.HEALTH;
+    }
+
+    private void scheduleProbe() {
+        long dueMillis = now() + PROBE_MILLIS;
+        host.loop().schedule(PROBE_MILLIS, () -> probe(dueMillis));
+    }
+
+    private void probe(long dueMillis) {
+        scheduleProbe();
+        long now = now();
+        lateMillis += Math.max(0, now - dueMillis);
+        probes++;
+        if (now - sampledMillis >= SAMPLE_MILLIS) {
+            report(sample(now));
+        } else if (ready.getAsBoolean() != own.ready()) {
+            report(own.delayMillis());
+        }
+    }
+
+    private long sample(long now) {
+        List<PeerLink> links = links();
+        long roundTrip = links.stream().mapToLong(PeerLink::roundTripMillis).min().orElse(0);
+        long delayMillis = Math.max(lateMillis / probes, roundTrip);
+        sampledMillis = now;
+        lateMillis = 0;
+        probes = 0;
+        reports.values().removeIf(each -> now - each.receivedMillis() > REPORT_AGE_MILLIS_MAX);
+        // A node of an older release would hand the shards straight back.
+        boolean compares = wasReady && links.stream().noneMatch(HealthProtocol::isOlder);
+        detector.sample(
+                delayMillis,
+                compares ? reports.values().stream().map(Report::health).toList() : List.of(),
+                members.size());
+        return delayMillis;
+    }
+
+    private void report(long delayMillis) {
+        boolean slow = detector.isSlow();
+        if (slow && !own.slow()) {
+            LOG.warn(
+                    "this node is slow: it responds after {} ms, much later than the others;"
+                            + " transferring its shard leaderships until it recovers. Check its CPU"
+                            + " limit, garbage collection, swapping and network",
+                    delayMillis);
+        } else if (!slow && own.slow()) {
+            LOG.info("this node is no longer slow and can lead shards again");
+        }
+        host.log().avoidLeadership(slow);
+        own = new NodeHealth(ready.getAsBoolean(), slow, delayMillis);
+        wasReady = wasReady || own.ready();
+        byte[] body = own.toBytes();
+        for (PeerLink link : links()) {
+            if (!isOlder(link)) {
+                host.ends()
+                        .sender()
+                        .offer(link.peer(), Delivery.URGENT, PeerMessageType.HEALTH, body);
+            }
+        }
+    }
+
+    private List<PeerLink> links() {
+        return host.ends().sender().others().stream()
+                .flatMap(node -> host.links().link(node).stream())
+                .filter(PeerLink::isUp)
+                .toList();
+    }
+
+    private long now() {
+        return host.monotonicMillis().getAsLong();
+    }
+}

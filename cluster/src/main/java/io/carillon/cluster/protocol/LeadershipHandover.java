@@ -1,0 +1,150 @@
+package io.carillon.cluster.protocol;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.messaging.ProtocolHost;
+import io.carillon.cluster.ownership.BalancePace;
+import io.carillon.cluster.ownership.Drain;
+import io.carillon.cluster.ownership.DrainReport;
+import io.carillon.cluster.ownership.DrainSettings;
+import io.carillon.cluster.ownership.LeaderBalance;
+import io.carillon.cluster.ownership.LeaderBalanceLoop;
+import io.carillon.cluster.ownership.LeaderBalanceSettings;
+import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.ownership.Stability;
+import io.carillon.cluster.ownership.Transfers;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Transfers leaderships to other nodes: some for an even load, and all while this node is slow or
+ * before it stops. On the cluster loop.
+ */
+public final class LeadershipHandover {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+    private static final long CHECK_MILLIS = 500;
+
+    /** One round of moving off a slow node. Not paced: its shards' clients are waiting already. */
+    private static final DrainSettings EVACUATION = new DrainSettings(3_000, 16, 100);
+
+    private final NodeId self;
+    private final ProtocolHost host;
+    private final Leaders leaders;
+    private final OtherMembers others;
+    private final Supplier<Set<NodeId>> fit;
+    private final HealthProtocol health;
+    private final BooleanSupplier allShardsServe;
+    private final LongSupplier sessionsPerShard;
+    private final BalancePace pace = new BalancePace();
+    private final Transfers paced;
+    private final Stability stability = new Stability();
+    private final LeaderBalanceLoop balance;
+    private boolean stopped;
+
+    /**
+     * Starts balancing.
+     *
+     * @param fit the nodes that are neither drained nor leaving
+     */
+    public LeadershipHandover(
+            NodeId self,
+            ProtocolHost host,
+            Leaders leaders,
+            OtherMembers others,
+            Supplier<Set<NodeId>> fit,
+            HealthProtocol health,
+            BooleanSupplier allShardsServe,
+            LongSupplier sessionsPerShard,
+            Transfers paced) {
+        this.sessionsPerShard = sessionsPerShard;
+        this.allShardsServe = allShardsServe;
+        this.self = self;
+        this.host = host;
+        this.leaders = leaders;
+        this.others = others;
+        this.fit = fit;
+        this.health = health;
+        this.paced = paced;
+        this.balance =
+                new LeaderBalanceLoop(
+                        self,
+                        new LeaderBalance(LeaderBalanceSettings.forShards(leaders.shards())),
+                        leaders,
+                        this::eligible,
+                        this::isStable,
+                        paced,
+                        host.loop(),
+                        host.clock());
+        balance.start();
+        evacuateIfSlow();
+    }
+
+    /** Gives everything away; the others know already that this node leaves. */
+    public CompletableFuture<DrainReport> all(DrainSettings settings) {
+        stopped = true;
+        balance.stop();
+        others.leaves(self);
+        return drain(others::fit, paced, settings);
+    }
+
+    /**
+     * This node keeps its shards while it is not ready. A drained one takes any target over none.
+     */
+    private Set<NodeId> eligible() {
+        Set<NodeId> all = fit.get();
+        Set<NodeId> healthy = new HashSet<>(all);
+        healthy.removeIf(node -> !node.equals(self) && !health.canLead(node));
+        return healthy.isEmpty() ? all : healthy;
+    }
+
+    private boolean isStable() {
+        Set<NodeId> serving = others.fit();
+        serving.removeIf(node -> !health.canLead(node));
+        long now = host.monotonicMillis().getAsLong();
+        boolean due =
+                pace.isDue(
+                        now, serving, allShardsServe.getAsBoolean(), sessionsPerShard.getAsLong());
+        return stability.check(now, leaders.all(), serving)
+                && health.canLead(self)
+                && due
+                && !host.log().isUnstable();
+    }
+
+    private void evacuateIfSlow() {
+        if (stopped) {
+            return;
+        }
+        if (health.own().slow()) {
+            drain(this::eligible, each -> host.log().transfer(each.shard(), each.to()), EVACUATION)
+                    .thenAccept(this::evacuated);
+        } else {
+            host.loop().schedule(CHECK_MILLIS, this::evacuateIfSlow);
+        }
+    }
+
+    private void evacuated(DrainReport report) {
+        if (!report.moved().isEmpty()) {
+            LOG.info("transferred the leadership of {} because this node is slow", report.moved());
+        }
+        host.loop().schedule(CHECK_MILLIS, this::evacuateIfSlow);
+    }
+
+    private CompletableFuture<DrainReport> drain(
+            Supplier<Set<NodeId>> targets, Transfers transfers, DrainSettings settings) {
+        return new Drain(
+                        self,
+                        leaders,
+                        targets,
+                        health::canLead,
+                        transfers,
+                        host.loop(),
+                        host.clock(),
+                        settings)
+                .start();
+    }
+}

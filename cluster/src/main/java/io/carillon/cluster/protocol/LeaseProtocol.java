@@ -1,0 +1,76 @@
+package io.carillon.cluster.protocol;
+
+import io.carillon.cluster.Incarnation;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.lease.Lease;
+import io.carillon.cluster.lease.LeaseTerms;
+import io.carillon.cluster.lease.SleepGuard;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.cluster.messaging.ProtocolHost;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The lease of this node, and what nodes tell each other of theirs. On the cluster loop. */
+public record LeaseProtocol(Lease lease, PeerSender sender, RouteProtocol wants) {
+    private static final long HEARD_MILLIS_MAX = 1_000;
+
+    /**
+     * Asks for one with the heartbeats from now on, and hears which nodes give theirs back.
+     *
+     * @param doubt run when others may have given this node up
+     */
+    public static LeaseProtocol register(
+            PeerMessageDispatcher dispatcher,
+            NodeId self,
+            LeaseTerms terms,
+            Function<Incarnation, LeaseTerms> peerTerms,
+            ProtocolHost host,
+            Members members,
+            RouteProtocol wants,
+            Runnable doubt) {
+        Lease lease =
+                new Lease(
+                        self,
+                        host.loop(),
+                        host.monotonicMillis(),
+                        terms,
+                        new TrustedPeers(
+                                members, host.links(), wants, dispatcher, peerTerms, doubt));
+        host.links().beatWith(lease);
+        SleepGuard.watch(host.loop(), host.clock(), host.monotonicMillis(), lease);
+        LeaseProtocol protocol = new LeaseProtocol(lease, host.ends().sender(), wants);
+        dispatcher.on(PeerMessageType.DONE, (from, _) -> protocol.ended(from));
+        return protocol;
+    }
+
+    /** The node relies on nothing any more. */
+    public void ended(NodeId node) {
+        lease.givenBack(node);
+        wants.settled();
+    }
+
+    /**
+     * Nobody need wait for this node any more: nothing is published here from now on. Completes
+     * once all in reach have heard it, or don't answer.
+     */
+    public CompletableFuture<Void> leave() {
+        lease.give();
+        sender.tellAll(Delivery.KEPT, PeerMessageType.DONE, new byte[0]);
+        // An answer, and be it a refusal, comes after what was told before.
+        return CompletableFuture.allOf(
+                sender.others().stream()
+                        .map(
+                                node ->
+                                        sender.ask(
+                                                node,
+                                                PeerMessageType.DONE,
+                                                new byte[0],
+                                                HEARD_MILLIS_MAX))
+                        .map(answer -> answer.exceptionally(_ -> new byte[0]))
+                        .toArray(CompletableFuture<?>[]::new));
+    }
+}

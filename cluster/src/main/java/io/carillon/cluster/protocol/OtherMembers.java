@@ -1,0 +1,94 @@
+package io.carillon.cluster.protocol;
+
+import io.carillon.cluster.Incarnation;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.Voter;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.membership.MembersListener;
+import io.carillon.cluster.membership.Peer;
+import io.carillon.cluster.ownership.NodePlacement;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The other nodes that are members. On the cluster loop. */
+public final class OtherMembers implements MembersListener {
+    private final Members members;
+    private final Starts starts;
+    private final Map<NodeId, Peer> there = new HashMap<>();
+    private final Set<NodeId> leaving = new HashSet<>();
+    private Runnable changed = () -> {};
+
+    /**
+     * Nobody, until it listens to the members.
+     *
+     * @param starts kept as members are
+     */
+    public OtherMembers(Members members, Starts starts) {
+        this.members = members;
+        this.starts = starts;
+    }
+
+    /** Runs the task whenever nodes have come or gone. */
+    public void onChange(Runnable task) {
+        changed = task;
+    }
+
+    /** The nodes that may lead: those that are there and don't leave. */
+    public Set<NodeId> fit() {
+        Set<NodeId> fit = new HashSet<>(there.keySet());
+        fit.add(members.self());
+        fit.removeAll(leaving);
+        return fit;
+    }
+
+    /** True if that start of the node is a member; it is told so once it can be reached. */
+    public boolean isThere(NodeId node, Incarnation incarnation) {
+        Peer peer = there.get(node);
+        return peer != null && peer.incarnation().equals(incarnation);
+    }
+
+    /** The node is about to stop. */
+    public void leaves(NodeId node) {
+        leaving.add(node);
+    }
+
+    /** True if the node has said that it is about to stop. */
+    public boolean isLeaving(NodeId node) {
+        return leaving.contains(node);
+    }
+
+    /** Where replicas may be, as far as nodes are there. */
+    public List<NodePlacement> homes(NodePlacement self) {
+        return Stream.concat(Stream.of(self), there.values().stream().map(OtherMembers::placement))
+                .toList();
+    }
+
+    private static NodePlacement placement(Peer peer) {
+        return new NodePlacement(new Voter(peer.node(), peer.incarnation().disk()), peer.zone());
+    }
+
+    @Override
+    public void joined(Peer peer) {
+        there.put(peer.node(), peer);
+        starts.joined(peer.node(), LiveIncarnations.source(peer.incarnation()));
+        leaving.remove(peer.node());
+        changed.run();
+    }
+
+    @Override
+    public void left(Peer peer) {
+        there.remove(peer.node());
+        starts.left(peer.node(), LiveIncarnations.source(peer.incarnation()));
+        leaving.remove(peer.node());
+        changed.run();
+    }
+
+    @Override
+    public void majority(boolean isThere) {
+        changed.run();
+    }
+}

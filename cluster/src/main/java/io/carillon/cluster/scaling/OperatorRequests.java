@@ -1,0 +1,24 @@
+package io.carillon.cluster.scaling;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.ownership.intent.ScalingRequest;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Finds out what the operator asks of the cluster at this node. Called on the cluster loop, must
+ * not block; answers once or never, on any thread.
+ */
+@FunctionalInterface
+public interface OperatorRequests {
+    /** Nobody asks for anything. */
+    OperatorRequests NONE = _ -> {};
+
+    void ask(Consumer<ScalingRequest> answer);
+
+    /**
+     * These nodes are there, though they are said to be gone for good: they would be given up as
+     * soon as they are away for a moment. Must not block.
+     */
+    default void takeBack(Set<NodeId> gone) {}
+}

@@ -1,0 +1,424 @@
+package io.carillon.cluster.scaling;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.Voter;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.membership.CommonSettings;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.membership.Peer;
+import io.carillon.cluster.messaging.PeerMessageDispatcher;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.cluster.messaging.ProtocolHost;
+import io.carillon.cluster.ownership.DownNodes;
+import io.carillon.cluster.ownership.Leaders;
+import io.carillon.cluster.ownership.NodePlacement;
+import io.carillon.cluster.ownership.NodeState;
+import io.carillon.cluster.ownership.Ownership;
+import io.carillon.cluster.ownership.Reassignment;
+import io.carillon.cluster.ownership.ReassignmentLoop;
+import io.carillon.cluster.ownership.ReassignmentPlanner;
+import io.carillon.cluster.ownership.ReassignmentSettings;
+import io.carillon.cluster.ownership.ShardMap;
+import io.carillon.cluster.ownership.intent.Headcount;
+import io.carillon.cluster.ownership.intent.ScalingNotice;
+import io.carillon.cluster.ownership.intent.ScalingNoticeCodec;
+import io.carillon.cluster.ownership.intent.ScalingRequest;
+import io.carillon.cluster.ownership.intent.ScalingState;
+import io.carillon.cluster.protocol.OtherMembers;
+import io.carillon.cluster.replication.raft.RaftLog;
+import io.carillon.cluster.replication.raft.group.GroupConfiguration;
+import io.carillon.loop.Loop;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the cluster follow the nodes that it has: shards get other voters as nodes come, leave or
+ * are gone for good, and whoever is not to come back is counted no longer. On the cluster loop.
+ */
+public final class Scaling {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+    private static final String REPLICAS_KEY = "cluster.replicas";
+    private static final long LOOK_MILLIS = 2_000;
+
+    /** Shards that get other voters at a time, in the whole cluster. */
+    private static final int MOVES_MAX = 4;
+
+    /** Many shards are small ones, so more of them move at once. */
+    private static final int SHARDS_PER_MOVE = 16;
+
+    /** Not limited by the plan: each node's log limits what it sends. */
+    private static final long FILL_BYTES_PER_SECOND = Long.MAX_VALUE;
+
+    /** The node's knowledge of the cluster, and its operator's requests. */
+    public record Dependencies(
+            NodePlacement self,
+            Members members,
+            OtherMembers others,
+            Leaders leaders,
+            OperatorRequests requests) {}
+
+    private final Dependencies around;
+    private final int shards;
+    private final int replicas;
+    private final RaftLog<?> log;
+    private final PeerSender sender;
+    private final Loop loop;
+    private final ScalingState scalingState = new ScalingState();
+    private final ReassignmentLoop rounds;
+    private final DownNodes downNodes;
+    private final LongSupplier monotonicMillis;
+
+    /** The founders, the nodes that were there since this one started, and who holds replicas. */
+    private final Set<NodeId> known = new HashSet<>();
+
+    private ScalingRequest own = ScalingRequest.NONE;
+    private boolean drained;
+    private Set<NodeId> replacing = Set.of();
+    private Set<NodeId> mistaken = Set.of();
+
+    /** Those that are known and have not departed, for any thread. */
+    private volatile Set<NodeId> expected = Set.of();
+
+    private boolean stopped;
+
+    /**
+     * One that is to be started.
+     *
+     * @param shards how many there are
+     * @param replicas voters that each shard is to have, as this node is configured
+     * @param replaceAfterMillis how long a node that is down keeps its replicas; 0 for always
+     */
+    public Scaling(
+            Dependencies around,
+            int shards,
+            int replicas,
+            long replaceAfterMillis,
+            ProtocolHost host) {
+        this.downNodes = new DownNodes(replaceAfterMillis);
+        this.monotonicMillis = host.monotonicMillis();
+        this.around = around;
+        this.shards = shards;
+        this.replicas = replicas;
+        this.log = host.log();
+        this.sender = host.ends().sender();
+        this.loop = host.loop();
+        this.rounds =
+                new ReassignmentLoop(
+                        self(),
+                        () ->
+                                new ReassignmentPlanner(
+                                        new ReassignmentSettings(
+                                                replicas(),
+                                                Math.max(MOVES_MAX, shards / SHARDS_PER_MOVE),
+                                                FILL_BYTES_PER_SECOND)),
+                        shards,
+                        around.leaders(),
+                        this::homes,
+                        this::begin,
+                        loop,
+                        host.clock());
+        host.ends()
+                .dispatcher()
+                .on(
+                        PeerMessageType.INTENTION,
+                        (from, body) ->
+                                hear(
+                                        from,
+                                        ScalingNoticeCodec.decode(
+                                                PeerMessageDispatcher.copy(body))));
+        host.ends().dispatcher().onUp(_ -> tell());
+    }
+
+    /** Begins: the cluster is founded, by these. */
+    public void start(Collection<NodePlacement> founders) {
+        founders.forEach(founder -> known.add(founder.node()));
+        rounds.start();
+        look();
+    }
+
+    /** Begins nothing more: this node is about to stop. */
+    public void stop() {
+        stopped = true;
+        rounds.stop();
+    }
+
+    /** Whether this node is to lead nothing for a while; it keeps its replicas. */
+    public void drained(boolean isNow) {
+        drained = isNow;
+        hear(self(), notice());
+        tell();
+    }
+
+    /** Another node says what is asked for there. */
+    private void hear(NodeId from, ScalingNotice notice) {
+        if (scalingState.hear(from, notice)) {
+            log(from, notice);
+        }
+    }
+
+    private static void log(NodeId node, ScalingNotice notice) {
+        Set<NodeId> gone = notice.asked().gone();
+        LOG.info(
+                "node {} {}{}; gone for good are {}",
+                node,
+                notice.asked().leaves() ? "gives up its replicas and leaves" : "stays",
+                notice.drained() ? ", and leads nothing for a while" : "",
+                gone.isEmpty() ? "none, as it says" : gone);
+    }
+
+    /** The nodes that the cluster counts, in reach or not. Any thread. */
+    public Set<NodeId> counted() {
+        Set<NodeId> counted = present();
+        counted.addAll(expected);
+        return counted;
+    }
+
+    /** How many replicas each shard is to have, with the nodes that stay. */
+    public int wantedReplicas() {
+        return ShardMap.voterCount(Math.max(1, staying(counted())), replicas());
+    }
+
+    /**
+     * The most that any node which is there is configured with: one that differs takes no copy
+     * away. While nodes of the first release are there, which don't tell, no shard loses any.
+     */
+    private int replicas() {
+        CommonSettings settings = around.members().settings();
+        int most = settings.largest(REPLICAS_KEY, replicas);
+        return settings.isToldByAll(REPLICAS_KEY)
+                ? most
+                : around.leaders().all().stream()
+                        .mapToInt(shard -> shard.voters().size())
+                        .reduce(most, Math::max);
+    }
+
+    /** True if this node is asked to give up its replicas. */
+    public boolean isRetiring() {
+        return own.leaves();
+    }
+
+    /** The nodes that may lead shards. */
+    public Set<NodeId> fit() {
+        Set<NodeId> present = present();
+        Set<NodeId> fit = new HashSet<>(around.others().fit());
+        fit.removeIf(
+                node ->
+                        scalingState.isDrained(node)
+                                || scalingState.of(node, present) != NodeState.Intent.STAYS);
+        return fit;
+    }
+
+    /**
+     * Why this node is not ready, for people; null if it is.
+     *
+     * @param before whether it was ready before: that it is behind doesn't change that
+     */
+    public @Nullable String unready(boolean before) {
+        String behind = before ? null : describeLag();
+        return behind == null ? left() : behind;
+    }
+
+    /** That this node has left and may be stopped for good, for people; null if not. */
+    private @Nullable String left() {
+        return own.leaves() && holdsNothing()
+                ? "this node has left the cluster: it holds no replicas, and may be stopped for good"
+                : null;
+    }
+
+    /**
+     * What this node has yet to get before another may be stopped for a while, for people; null if
+     * nothing.
+     */
+    private @Nullable String describeLag() {
+        Voter self = around.self().voter();
+        for (Ownership shard : around.leaders().all()) {
+            boolean assigned = shard.voters().contains(self);
+            if (!assigned && shard.isHeldBy(self())) {
+                return shard.shard() + " was on a former disk of this node, and is to be filled";
+            }
+            if (assigned && !shard.isLedBy(self()) && !shard.inSync().contains(self())) {
+                return "this node's replica of " + shard.shard() + " is not in sync yet";
+            }
+            if (shard.voters().size() == 1 && !assigned && !own.leaves() && wantedReplicas() > 1) {
+                return shard.shard()
+                        + " is only on "
+                        + shard.voters().getFirst().node()
+                        + ", and is to get more replicas";
+            }
+        }
+        return null;
+    }
+
+    private void look() {
+        if (stopped) {
+            return;
+        }
+        loop.schedule(LOOK_MILLIS, this::look);
+        inquire();
+        known.addAll(present());
+        around.leaders().all().stream()
+                .flatMap(shard -> shard.voters().stream())
+                .map(Voter::node)
+                .forEach(known::add);
+        count();
+        findReplaced();
+        complain();
+        askLeaders();
+    }
+
+    /** A node that was away learns which of its replicas nobody needs any more. */
+    private void askLeaders() {
+        for (Ownership shard : around.leaders().all()) {
+            NodeId leader = shard.leader();
+            if (leader != null && !leader.equals(self())) {
+                log.ask(shard.shard(), leader, shard.epoch().generation());
+            }
+        }
+    }
+
+    /** Finds out what is asked for at this node; soon. */
+    public void inquire() {
+        around.requests().ask(asked -> loop.execute(() -> ask(asked)));
+    }
+
+    private void ask(ScalingRequest asked) {
+        own = asked;
+        hear(self(), notice());
+        tell();
+    }
+
+    /** Tells all nodes what is asked for here, and who has left. */
+    private void tell() {
+        sender.tellAll(
+                Delivery.LOSSY, PeerMessageType.INTENTION, ScalingNoticeCodec.encode(notice()));
+    }
+
+    private ScalingNotice notice() {
+        return scalingState.notice(own, drained, present());
+    }
+
+    /** Whoever has departed is counted no longer, once all that are left are there and serve. */
+    private void count() {
+        Set<NodeId> present = present();
+        Set<NodeId> departed = scalingState.departed(present);
+        Set<NodeId> left = new HashSet<>(known);
+        left.removeAll(departed);
+        expected = Set.copyOf(left);
+        departed.removeIf(this::holdsAny);
+        Members members = around.members();
+        int size = Headcount.of(members.configured(), known, departed);
+        if (size < members.size() && size == present.size() && isEachLed()) {
+            LOG.info("{} have left the cluster for good", departed);
+            members.resize(size);
+        }
+    }
+
+    /**
+     * A replaced node still counts for the quorum: it may be alive beyond a partition. It keeps its
+     * replicas if too few nodes are left to hold them, as shards would only shrink.
+     */
+    private void findReplaced() {
+        Set<NodeId> present = present();
+        Set<NodeId> down = new HashSet<>(around.members().hasMajority() ? expected : Set.of());
+        down.removeIf(node -> present.contains(node) || !holdsAny(node));
+        Set<NodeId> overdue = downNodes.overdue(monotonicMillis.getAsLong(), down);
+        Set<NodeId> next = staying(present) >= wantedReplicas() ? overdue : Set.of();
+        if (!replacing.containsAll(next)) {
+            LOG.warn(
+                    "{} down for longer than cluster.replaceAfter: rebuilding their replicas on other nodes; restart them, or run carillonctl node remove",
+                    next);
+        }
+        replacing = next;
+    }
+
+    private int staying(Set<NodeId> nodes) {
+        Set<NodeId> present = present();
+        return (int)
+                nodes.stream()
+                        .filter(node -> scalingState.of(node, present) == NodeState.Intent.STAYS)
+                        .count();
+    }
+
+    private void complain() {
+        Set<NodeId> now = scalingState.mistaken(present());
+        if (!now.equals(mistaken) && !now.isEmpty()) {
+            LOG.warn(
+                    "{} are there, and somebody says that they are gone for good: that is not"
+                            + " believed, and taken back",
+                    now);
+        }
+        mistaken = now;
+        Set<NodeId> saidHere = new HashSet<>(own.gone());
+        saidHere.retainAll(now);
+        if (!saidHere.isEmpty()) {
+            around.requests().takeBack(saidHere);
+        }
+    }
+
+    /** Nobody, while this node may be on the wrong side of a partition. */
+    private Set<NodeState> homes() {
+        if (!around.members().hasMajority()) {
+            return Set.of();
+        }
+        Set<NodeId> present = present();
+        Set<NodeId> gone = scalingState.departed(present);
+        replacing.stream().filter(node -> !present.contains(node)).forEach(gone::add);
+        Set<NodeState> homes = new HashSet<>();
+        for (NodePlacement placement : around.others().homes(around.self())) {
+            homes.add(new NodeState(placement, true, scalingState.of(placement.node(), present)));
+        }
+        for (Ownership shard : around.leaders().all()) {
+            for (Voter voter : shard.voters()) {
+                if (gone.contains(voter.node())) {
+                    homes.add(
+                            new NodeState(
+                                    new NodePlacement(voter, ""), false, NodeState.Intent.GONE));
+                }
+            }
+        }
+        return homes;
+    }
+
+    private CompletionStage<Void> begin(Reassignment move) {
+        GroupConfiguration current = log.generation(move.shard());
+        Ownership shard = around.leaders().of(move.shard());
+        if (current == null || shard == null || current.number() != move.generation()) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("another generation has it already"));
+        }
+        Set<NodeId> inSync = new HashSet<>(shard.inSync());
+        inSync.add(self());
+        return log.reassign(move.shard(), current.towards(move.to(), inSync));
+    }
+
+    private boolean holdsNothing() {
+        return isEachLed() && !holdsAny(self()) && log.replicas().isEmpty();
+    }
+
+    private boolean holdsAny(NodeId node) {
+        return around.leaders().all().stream().anyMatch(shard -> shard.isHeldBy(node));
+    }
+
+    private boolean isEachLed() {
+        List<Ownership> all = around.leaders().all();
+        return all.size() == shards && all.stream().allMatch(shard -> shard.leader() != null);
+    }
+
+    private Set<NodeId> present() {
+        return around.members().present().stream().map(Peer::node).collect(Collectors.toSet());
+    }
+
+    private NodeId self() {
+        return around.self().node();
+    }
+}

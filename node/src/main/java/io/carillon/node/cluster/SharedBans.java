@@ -1,0 +1,73 @@
+package io.carillon.node.cluster;
+
+import io.carillon.ban.Ban;
+import io.carillon.ban.Bans;
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.membership.Follower;
+import io.carillon.cluster.membership.OwnPart;
+import io.carillon.cluster.membership.SharedMap;
+import io.carillon.loop.Loop;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Exchanges bans through a Hazelcast map, as older releases do. Used only at feature level 1. */
+public final class SharedBans implements OwnPart, Follower {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node.cluster");
+
+    private final Bans bans;
+
+    public SharedBans(Bans bans) {
+        this.bans = bans;
+    }
+
+    /** Tells each change from now on; the map begins with all there are. */
+    public void shareThrough(SharedMap map, Loop loop) {
+        bans.listen(
+                ban -> {
+                    if (!bans.isReplicated()) {
+                        loop.offer(() -> map.put(ban.key(), ban.toBytes()));
+                    }
+                });
+    }
+
+    @Override
+    public Iterator<Map.Entry<String, byte[]>> entries() {
+        return bans.legacy().values().stream()
+                .map(ban -> Map.entry(ban.key(), ban.toBytes()))
+                .iterator();
+    }
+
+    @Override
+    public boolean has(String key) {
+        return bans.legacy().containsKey(key);
+    }
+
+    @Override
+    public void begin(NodeId owner) {
+        // What it says is taken as it comes.
+    }
+
+    @Override
+    public void changed(NodeId owner, Map<String, byte[]> put, Set<String> removed) {
+        List<Ban> heard = new ArrayList<>(put.size());
+        for (byte[] each : put.values()) {
+            try {
+                heard.add(Ban.parse(each));
+            } catch (IllegalArgumentException e) {
+                LOG.warn("ignoring an unreadable ban from node {}: {}", owner, e.getMessage());
+            }
+        }
+        // Taking them up blocks on the disk. One that is gone has ended, here as well.
+        Thread.startVirtualThread(() -> bans.mergeLegacy(heard));
+    }
+
+    @Override
+    public void complete(NodeId owner) {
+        // Nothing follows from what is not there.
+    }
+}

@@ -1,0 +1,135 @@
+package io.carillon.node.cluster.messaging;
+
+import io.carillon.cluster.NodeId;
+import io.carillon.cluster.link.PeerLink;
+import io.carillon.cluster.link.frame.LinkSettings;
+import io.carillon.cluster.link.frame.Versions;
+import io.carillon.cluster.link.message.Delivery;
+import io.carillon.cluster.messaging.PeerMessageType;
+import io.carillon.cluster.messaging.PeerSender;
+import io.carillon.peers.PeerCodec;
+import io.carillon.peers.PeerMessage;
+import io.carillon.peers.PeerMessage.Publishing;
+import io.carillon.peers.Peers;
+import io.carillon.peers.PublishingBatch;
+import io.carillon.peers.UnreadableMessage;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Sends publications and session messages to other nodes, batching a turn's publications. A batch
+ * is opened only where its link is sure to take it, and closed before anything else goes to that
+ * node: so it changes neither what arrives nor the order. On the cluster loop.
+ */
+public final class TrafficSender implements Peers {
+    /** A larger message goes alone: it gains nothing, and may be too large for its receiver. */
+    private static final int MESSAGE_BYTES_MAX = 8 << 10;
+
+    private record Open(PeerLink link, Delivery delivery, PublishingBatch batch) {}
+
+    private final Map<NodeId, Open> open = new LinkedHashMap<>();
+
+    /** The next batch is likely to be as long as the last. */
+    private int lastLength;
+
+    private final PeerSender sender;
+
+    public TrafficSender(PeerSender sender) {
+        this.sender = sender;
+        sender.batchWith(this::close, this::closeAll);
+    }
+
+    @Override
+    public NodeId self() {
+        return sender.self();
+    }
+
+    @Override
+    public boolean mayServe(NodeId node) {
+        return sender.mayServe(node);
+    }
+
+    @Override
+    public boolean tell(NodeId to, PeerMessage message) {
+        return send(to, Delivery.KEPT, message);
+    }
+
+    @Override
+    public void tellOnce(NodeId to, PeerMessage message) {
+        send(to, Delivery.LOSSY, message);
+    }
+
+    @Override
+    public CompletableFuture<PeerMessage> ask(NodeId to, PeerMessage question, long timeoutMillis) {
+        return sender.askInOrder(
+                        to, PeerMessageType.QUESTION, PeerCodec.encode(question), timeoutMillis)
+                .thenApply(TrafficSender::decode);
+    }
+
+    private static PeerMessage decode(byte[] bytes) {
+        try {
+            return PeerCodec.decode(bytes);
+        } catch (UnreadableMessage e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private boolean send(NodeId to, Delivery delivery, PeerMessage message) {
+        return message instanceof Publishing publishing
+                        && (add(to, delivery, publishing) || open(to, delivery, publishing))
+                || sender.offer(to, delivery, PeerMessageType.TRAFFIC, PeerCodec.encode(message));
+    }
+
+    /** Adds to the node's batch; false if it has none that takes this. */
+    private boolean add(NodeId to, Delivery delivery, Publishing publishing) {
+        Open known = open.get(to);
+        if (known == null
+                || known.delivery() != delivery
+                || known.batch().length() >= LinkSettings.FRAME_BYTES
+                || isLarge(publishing)) {
+            return false;
+        }
+        known.batch().add(publishing);
+        return true;
+    }
+
+    /** Begins a new batch with it; false if it has to go alone. */
+    private boolean open(NodeId to, Delivery delivery, Publishing publishing) {
+        close(to);
+        sender.flushAtTurnEnd();
+        PeerLink link = sender.link(to);
+        if (link == null
+                || link.version() < Versions.BATCHES
+                || !link.hasRoom()
+                || isLarge(publishing)) {
+            return false;
+        }
+        PublishingBatch batch = new PublishingBatch(lastLength);
+        batch.add(publishing);
+        open.put(link.peer(), new Open(link, delivery, batch));
+        return true;
+    }
+
+    private void close(NodeId to) {
+        Open known = open.remove(to);
+        if (known != null) {
+            offer(known);
+        }
+    }
+
+    private void closeAll() {
+        open.values().forEach(this::offer);
+        open.clear();
+    }
+
+    private void offer(Open each) {
+        lastLength = each.batch().length();
+        each.link().offer(each.delivery(), PeerMessageType.TRAFFIC, each.batch().toBytes());
+    }
+
+    private static boolean isLarge(Publishing publishing) {
+        return publishing.publication().message().bytes() > MESSAGE_BYTES_MAX;
+    }
+}
