@@ -20,10 +20,8 @@ import io.carillon.shard.store.Journal;
 import io.carillon.shard.will.ReplacedWills;
 import io.carillon.shard.will.StoredWills;
 import io.carillon.shard.will.Wills;
-import io.carillon.storage.StorageException;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,12 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class Sessions implements EvictedSessions.Host {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
-    /** A deadline that has come, but not for sure, is looked at again after this. */
-    private static final long AGAIN_MILLIS = 1_000;
-
-    /** Less than that is not worth a write for each session. */
-    private static final long SKIPPED_MILLIS_MIN = 60_000;
-
     /** A session whose import has not ended by then is given up. */
     private static final long IMPORT_MILLIS_MAX = 3_600_000;
 
@@ -47,16 +39,8 @@ public final class Sessions implements EvictedSessions.Host {
     private final ReplacedWills replacedWills;
     private final SessionCleanup cleanup;
     private final EvictedSessions evicted;
-    private final Deadlines deadlines = new Deadlines();
+    private final SessionExpiry expiry;
     private final Set<Client> sinks = new LinkedHashSet<>();
-
-    /** What the clock had skipped when sessions last followed it. */
-    private long skippedMillis;
-
-    private boolean followingClock;
-
-    /** Whether some whose deadline has come have their turn soon. */
-    private boolean tendsMore;
 
     private int count;
     private long nextSession;
@@ -67,7 +51,7 @@ public final class Sessions implements EvictedSessions.Host {
         this.replacedWills = new ReplacedWills(shard, wills);
         this.cleanup = new SessionCleanup(shard);
         this.evicted = new EvictedSessions(shard, this);
-        this.skippedMillis = shard.clock().skippedMillis();
+        this.expiry = new SessionExpiry(shard, this, evicted);
     }
 
     /** Durable sessions, their clients connected or not. */
@@ -101,16 +85,14 @@ public final class Sessions implements EvictedSessions.Host {
         client.requireSubscriber().evict();
         shard.queues().forget(client.requireSubscriber().session().row().session());
         shard.clients().remove(client.id);
-        deadlines.set(client.id, Long.MAX_VALUE);
+        expiry.cancel(client.id);
         client.session = null;
         count--;
     }
 
     @Override
     public boolean isClockSteady() {
-        return !followingClock
-                && shard.clock().skippedMillis() == skippedMillis
-                && shard.now() - shard.clock().earliestMillis() < SKIPPED_MILLIS_MIN;
+        return expiry.isClockSteady();
     }
 
     /** The clients whose sessions are queues of sinks. */
@@ -188,7 +170,7 @@ public final class Sessions implements EvictedSessions.Host {
         Client client = shard.clients().computeIfAbsent(clientId, Client::new);
         own(client, owner);
         restore(client, row);
-        deadlines.set(clientId, shard.now() + IMPORT_MILLIS_MAX);
+        expiry.schedule(clientId, shard.now() + IMPORT_MILLIS_MAX);
         return client;
     }
 
@@ -196,7 +178,7 @@ public final class Sessions implements EvictedSessions.Host {
     public void imported(Client client, DurableSession session, long expirySeconds) {
         session.save(session.row().withExpirySeconds(expirySeconds), false, effects(client));
         shard.sessionQuota().count(client);
-        deadlines.set(client.id, deadline(session.row()));
+        expiry.schedule(session.row());
         evicted.evictor().offline(client);
     }
 
@@ -217,7 +199,7 @@ public final class Sessions implements EvictedSessions.Host {
         }
         shard.sessionQuota().count(client);
         if (!session.row().live()) {
-            deadlines.set(client.id, deadline(session.row()));
+            expiry.schedule(session.row());
             evicted.evictor().offline(client);
         }
     }
@@ -293,7 +275,7 @@ public final class Sessions implements EvictedSessions.Host {
         session.replace(StoredWills.connected(row));
         evicted.evictor().exclude(client);
         shard.sessionQuota().count(client);
-        deadlines.set(client.id, Long.MAX_VALUE);
+        expiry.cancel(client.id);
     }
 
     /** The client is that user now: what its session takes counts for it. */
@@ -360,13 +342,13 @@ public final class Sessions implements EvictedSessions.Host {
         } else {
             session.detach(StoredWills.read(shard, row), shard.now(), effects(client));
         }
-        tend(client);
+        expiry.tend(client);
         leaveWillToStore(client);
         shard.sessionQuota().count(client);
     }
 
     /** The client is away, perhaps for long. */
-    private static void leaveWillToStore(Client client) {
+    static void leaveWillToStore(Client client) {
         DurableSession session = client.session;
         if (session != null) {
             session.replace(session.row().leavingWill());
@@ -376,39 +358,8 @@ public final class Sessions implements EvictedSessions.Host {
     /** Called about once a second: publishes due wills and ends sessions whose time is up. */
     public void tick() {
         wills.tick();
-        followClock();
-        if (!tendsMore) {
-            tendDue();
-        }
+        expiry.tick();
         evicted.tick();
-    }
-
-    /** Handles one slice of the due deadlines, and the next once that is durable. */
-    private void tendDue() {
-        tendsMore = false;
-        long now = shard.clock().earliestMillis();
-        long willBytes = 0;
-        for (int i = 0;
-                i < Sweep.CHANGES_MAX && willBytes <= shard.settings().memoryBytesMax();
-                i++) {
-            if (followingClock || !shard.journal().takesMore()) {
-                return;
-            }
-            String id = deadlines.poll(now);
-            if (id == null) {
-                if (!evicted.loadExpired()) {
-                    return;
-                }
-                break;
-            }
-            Client client = shard.clients().get(id);
-            if (client != null && !client.isConnected()) {
-                willBytes += willBytes(client);
-                tendAgain(client, now);
-            }
-        }
-        tendsMore = true;
-        shard.onceStored(this::tendDue);
     }
 
     static long willBytes(Client client) {
@@ -416,105 +367,16 @@ public final class Sessions implements EvictedSessions.Host {
         return row == null ? 0 : row.willBytes();
     }
 
-    /** What can't be read now is not forgotten. */
-    private void tendAgain(Client client, long now) {
-        try {
-            tend(client);
-        } catch (StorageException e) {
-            deadlines.set(client.id, now + AGAIN_MILLIS);
-            throw e;
-        }
-    }
-
-    /** Who had left before the clock skipped a time has that much longer. */
-    private void followClock() {
-        long by = shard.clock().skippedMillis() - skippedMillis;
-        if (by == 0 || followingClock || !shard.journal().takesMore()) {
-            return;
-        }
-        if (by >= SKIPPED_MILLIS_MIN) {
-            evicted.store().shiftClock(by);
-        }
-        skippedMillis += by;
-        if (by < SKIPPED_MILLIS_MIN) {
-            return;
-        }
-        followingClock = true;
-        long beforeStep = shard.now() - by;
-        new Sweep<>(
-                        shard,
-                        "deadlines after a clock step",
-                        shard.clients().values().iterator(),
-                        client -> wentOfflineBy(client.row(), beforeStep),
-                        client -> postpone(client, by),
-                        () -> followingClock = false)
-                .run();
-    }
-
-    private static boolean wentOfflineBy(@Nullable SessionRow row, long millis) {
-        return row != null && deadline(row) != Long.MAX_VALUE && row.detachedAtMillis() <= millis;
-    }
-
-    private long postpone(Client client, long byMillis) {
-        SessionRow row = Objects.requireNonNull(client.row());
-        SessionRow later = row.detached(row.detachedAtMillis() + byMillis, row.sentSeq());
-        if (client.session == null) {
-            client.willRow = later;
-        } else {
-            client.session.save(StoredWills.read(shard, later), false, effects(client));
-            leaveWillToStore(client);
-        }
-        deadlines.set(client.id, deadline(later));
-        return row.willBytes();
-    }
-
-    private static long deadline(SessionRow row) {
-        return Math.min(row.willAtMillis(), row.expiresAtMillis());
-    }
-
-    /** Nothing has before sessions have followed the clock. */
-    private boolean hasPassed(long deadlineMillis) {
-        return shard.clock().hasPassed(deadlineMillis)
-                && shard.clock().skippedMillis() == skippedMillis
-                && !followingClock;
-    }
-
-    private void tend(Client client) {
-        SessionRow row = client.row();
-        if (row == null) {
-            return;
-        }
-        if (row.isOver(this::hasPassed)) {
-            if (row.durable() && row.expirySeconds() > 0) {
-                shard.metrics().sessionsExpired.increment();
-            }
-            end(client);
-            return;
-        }
-        long now = shard.clock().earliestMillis();
-        if (row.willAtMillis() <= now) {
-            publishWill(client);
-        }
-        SessionRow left = client.row();
-        if (left != null) {
-            long next = deadline(left);
-            deadlines.set(client.id, next <= now ? now + AGAIN_MILLIS : next);
-        }
-        if (client.session != null) {
-            evicted.evictor().offline(client);
-        }
-    }
-
     /** True if the client's session has come to its end, though nobody has ended it yet. */
     public boolean isOver(Client client) {
         SessionRow row = client.row();
-        return row != null && !client.isConnected() && row.isOver(this::hasPassed);
+        return row != null && !client.isConnected() && row.isOver(expiry::hasPassed);
     }
 
     /** Ends a client's session, if it has one: its will goes out, the rest is deleted. */
     public void end(Client client) {
         publishWill(client);
-        deadlines.set(client.id, Long.MAX_VALUE);
+        expiry.cancel(client.id);
         shard.clients().remove(client.id);
         SinkQueue sink = sinks.remove(client) ? client.sink() : null;
         DurableSession session = client.session;
@@ -567,7 +429,7 @@ public final class Sessions implements EvictedSessions.Host {
     }
 
     /** Publishes the will of a client, if it has one. */
-    private void publishWill(Client client) {
+    void publishWill(Client client) {
         SessionRow due = takeWill(client, shard.now());
         if (due != null) {
             wills.publish(due);
