@@ -220,7 +220,8 @@ public final class Backups {
                 .build();
     }
 
-    private static void delete(Path folder) throws IOException {
+    /** Deletes a directory tree, if it exists. */
+    public static void delete(Path folder) throws IOException {
         List<Path> all = all(folder);
         for (Path each : all) {
             Files.deleteIfExists(each);

@@ -21,12 +21,18 @@ import java.util.Optional;
  * @param yes whether what can't be undone is meant
  */
 public record CommandLine(
-        Action action, Optional<Path> file, List<String> sets, List<String> gone, boolean yes) {
+        Action action,
+        Optional<Path> file,
+        List<String> sets,
+        List<String> gone,
+        boolean yes,
+        Optional<Path> backup) {
     /** The requested action; of several, the last of these. */
     public enum Action {
         RUN,
         RECOVER_ALONE,
         MAKE_STANDALONE,
+        RESTORE,
         CHECK,
         PRINT_CONFIG,
         VERSION,
@@ -41,6 +47,7 @@ public record CommandLine(
                     "--print-config",
                     "--recover-alone",
                     "--make-standalone",
+                    "--restore",
                     "--yes",
                     "--help",
                     "--version");
@@ -59,6 +66,8 @@ public record CommandLine(
               --version         print the version, then exit
               --help            print this help, then exit
 
+              --restore FILE    fill the empty node.dataDir from a file of carillonctl cluster backup,
+                                with cluster.shards shards, then exit. Run it on one node only
               --recover-alone NODE,NODE...
                                 disaster recovery after the permanent loss of these nodes: recover
                                 the shards that lost quorum from this stopped node's replicas.
@@ -89,11 +98,12 @@ public record CommandLine(
         List<String> sets = new ArrayList<>();
         List<String> gone = new ArrayList<>();
         boolean yes = false;
+        Optional<Path> backup = Optional.empty();
         Iterator<String> rest = arguments.iterator();
         while (rest.hasNext()) {
             String argument = rest.next();
             switch (argument) {
-                case "--config" -> file = file(value(argument, rest, problems), problems);
+                case "--config" -> file = file(argument, value(argument, rest, problems), problems);
                 case "--set" -> value(argument, rest, problems).ifPresent(sets::add);
                 case "--recover-alone" -> {
                     actions.add(Action.RECOVER_ALONE);
@@ -102,6 +112,10 @@ public record CommandLine(
                             .ifPresent(names -> gone.addAll(List.of(names)));
                 }
                 case "--make-standalone" -> actions.add(Action.MAKE_STANDALONE);
+                case "--restore" -> {
+                    actions.add(Action.RESTORE);
+                    backup = file(argument, value(argument, rest, problems), problems);
+                }
                 case "--yes" -> yes = true;
                 case "--check" -> actions.add(Action.CHECK);
                 case "--print-config" -> actions.add(Action.PRINT_CONFIG);
@@ -113,7 +127,7 @@ public record CommandLine(
         if (!problems.isEmpty()) {
             throw new ConfigException(problems.all());
         }
-        return new CommandLine(Collections.max(actions), file, sets, gone, yes);
+        return new CommandLine(Collections.max(actions), file, sets, gone, yes, backup);
     }
 
     private static Optional<String> value(String option, Iterator<String> rest, Problems problems) {
@@ -124,14 +138,14 @@ public record CommandLine(
         return Optional.empty();
     }
 
-    private static Optional<Path> file(Optional<String> value, Problems problems) {
+    private static Optional<Path> file(String option, Optional<String> value, Problems problems) {
         if (value.isEmpty()) {
             return Optional.empty();
         }
         try {
             return Optional.of(Types.PATH.parse(value.get()));
         } catch (InvalidValue e) {
-            problems.add(Origin.commandLine("--config"), String.valueOf(e.getMessage()));
+            problems.add(Origin.commandLine(option), String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }

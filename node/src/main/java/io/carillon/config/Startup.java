@@ -2,6 +2,7 @@ package io.carillon.config;
 
 import io.carillon.config.node.LogConfig;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The action of a process after its arguments and its configuration are read. */
@@ -32,6 +33,9 @@ public sealed interface Startup {
      */
     record MakeStandalone(CarillonConfig config, boolean yes) implements Startup {}
 
+    /** It fills an empty data directory from a cluster backup, and exits. */
+    record Restore(CarillonConfig config, Path backup) implements Startup {}
+
     /**
      * It would run a node, and ends with status 1 as its configuration is refused.
      *
@@ -60,6 +64,8 @@ public sealed interface Startup {
                 case RECOVER_ALONE ->
                         new RecoverAlone(read(line, reader).config(), line.gone(), line.yes());
                 case MAKE_STANDALONE -> new MakeStandalone(read(line, reader).config(), line.yes());
+                case RESTORE ->
+                        new Restore(read(line, reader).config(), line.backup().orElseThrow());
                 case RUN -> new Run(read(line, reader));
             };
         } catch (ConfigException e) {

@@ -13,6 +13,7 @@ import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.loop.EventLoopDelivery;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -106,5 +107,31 @@ public final class ConnectionAdmin {
     public boolean disconnect(String clientId, String cause) {
         ConnectedStage client = open.client(clientId);
         return client != null && client.closeLater(ReasonCode.ADMINISTRATIVE_ACTION, cause);
+    }
+
+    /** How many clients {@link #shed} applies to. */
+    public long movable() {
+        return open.clients().filter(ConnectedStage::isMovable).count();
+    }
+
+    /** Asks up to so many clients to reconnect to another node; returns how many. */
+    public int shed(int max, long connectedBeforeMillis) {
+        Iterator<ConnectedStage> candidates =
+                open.clients()
+                        .filter(
+                                each ->
+                                        each.isMovable()
+                                                && each.sinceMillis() < connectedBeforeMillis)
+                        .iterator();
+        int count = 0;
+        while (count < max && candidates.hasNext()) {
+            if (candidates
+                    .next()
+                    .closeLater(
+                            ReasonCode.USE_ANOTHER_SERVER, "connections are being rebalanced")) {
+                count++;
+            }
+        }
+        return count;
     }
 }

@@ -10,6 +10,8 @@ import io.carillon.admin.NodeControl;
 import io.carillon.admin.NodeFacts;
 import io.carillon.admin.SinkAnswers;
 import io.carillon.admin.UpgradeFinalizer;
+import io.carillon.admin.backup.BackupService;
+import io.carillon.admin.backup.Snapshots;
 import io.carillon.admin.client.ClientHandlers;
 import io.carillon.admin.connector.ConnectorService;
 import io.carillon.admin.connector.ConnectorSteps;
@@ -20,6 +22,7 @@ import io.carillon.admin.message.Feeds;
 import io.carillon.admin.message.ImportReceipts;
 import io.carillon.admin.message.MessageHandlers;
 import io.carillon.admin.message.Publishing;
+import io.carillon.admin.rebalance.RebalanceService;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.token.StoredTokens;
 import io.carillon.admin.token.TokenService;
@@ -204,6 +207,14 @@ record AdminApi(
         services.add(new ConnectorService(core.connectors(), bridges, nodes, core.time()));
         services.add(new TokenService(core.metadata(), core.time()));
         services.add(new BanService(core.bans(), nodes));
+        services.add(
+                new BackupService(
+                        nodes,
+                        config().get(ClusterKeys.NAME),
+                        core.shards().count(),
+                        core.metadata().features(),
+                        core.time()));
+        services.add(new RebalanceService(nodes));
         return services;
     }
 
@@ -269,6 +280,12 @@ record AdminApi(
         new ImportAnswers(shards.imports(), receipts, packetBytesMax, expiryMax, core.time())
                 .register(handlers);
 
+        new Snapshots(core.store(), shards).register(handlers);
+        RebalanceService.register(
+                handlers,
+                connections.admin(),
+                () -> core.readiness().reasons().isEmpty(),
+                core.time());
         registerDiagnosis(handlers, history);
         return handlers;
     }

@@ -291,6 +291,7 @@ record Core(
 
     /** Opens the store in {@code node.dataDir}. Blocks on the disk. */
     static Store storeOnDisk(CarillonConfig config) {
+        BackupRestore.requireNotInterrupted(config.dataDir());
         return RocksStore.open(config.dataDir(), spaces(), Limits.store(config));
     }
 

@@ -11,6 +11,7 @@ import io.carillon.logging.Logging;
 import io.carillon.logging.ProcessLines;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.StorageException;
+import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +49,10 @@ public final class Main {
                     onData(
                             () -> new ClusterExit(config, System.out).run(yes),
                             "the node is still a cluster member");
+            case Startup.Restore(CarillonConfig config, Path backup) ->
+                    onData(
+                            () -> new BackupRestore(config, backup, System.out).run(),
+                            "nothing was restored");
             case Startup.Check(CarillonConfig config) -> {
                 // The readers log what they load, which is of no interest here.
                 var _ = Logging.start(new LogConfig(LogConfig.Format.TEXT, LogConfig.Level.ERROR));

@@ -76,6 +76,19 @@ public final class ChunkRows {
         return head(RowFormat.open(value));
     }
 
+    /** The same chunk, referring to a block under another number. */
+    public static byte[] withBlock(byte[] chunk, long block) {
+        FieldReader row = RowFormat.open(chunk);
+        ChunkHead head = head(row);
+        return RowFormat.begin(chunk.length + 10)
+                .putNumber(head.count())
+                .putNumber(head.bytesBefore())
+                .putNumber(head.bytes())
+                .putNumber(block)
+                .putRest(row.getRest())
+                .toBytes();
+    }
+
     private static ChunkHead head(FieldReader row) {
         int count = row.getCount();
         if (count == 0) {

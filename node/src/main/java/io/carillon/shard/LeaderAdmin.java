@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.Queued;
 import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
 import io.carillon.shard.api.ClientChannel;
@@ -290,5 +291,15 @@ public final class LeaderAdmin {
         journal.whenDurable(
                 () -> done.complete(answer),
                 () -> done.completeExceptionally(new ShardStopped(journal.refusal())));
+    }
+
+    /** Commits an empty record, which a deposed leader cannot do. */
+    public CompletableFuture<Boolean> confirmLeadership() {
+        if (shard.settings().isClustered()) {
+            shard.journal().append(new ShardRecord.Combined(List.of()));
+        }
+        CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
+        commit(_ -> true, confirmed);
+        return confirmed;
     }
 }

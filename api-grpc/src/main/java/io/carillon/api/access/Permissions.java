@@ -5,6 +5,7 @@ import static io.carillon.api.access.Role.OPERATE;
 import static io.carillon.api.access.Role.READ;
 
 import io.carillon.api.v1.AclServiceGrpc;
+import io.carillon.api.v1.BackupServiceGrpc;
 import io.carillon.api.v1.BanServiceGrpc;
 import io.carillon.api.v1.BridgeServiceGrpc;
 import io.carillon.api.v1.BrowseTopicsRequest;
@@ -21,6 +22,7 @@ import io.carillon.api.v1.ListUsersRequest;
 import io.carillon.api.v1.LoginServiceGrpc;
 import io.carillon.api.v1.MaintenanceServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc;
+import io.carillon.api.v1.RebalanceServiceGrpc;
 import io.carillon.api.v1.SinkServiceGrpc;
 import io.carillon.api.v1.TokenServiceGrpc;
 import io.carillon.api.v1.TopicServiceGrpc;
@@ -90,6 +92,7 @@ public final class Permissions {
                 ClusterServiceGrpc.getDrainNodeMethod(),
                 ClusterServiceGrpc.getResumeNodeMethod(),
                 ClusterServiceGrpc.getMoveLeaderMethod(),
+                RebalanceServiceGrpc.getRebalanceMethod(),
                 ClientServiceGrpc.getDisconnectClientMethod(),
                 TopicServiceGrpc.getWatchTopicsMethod(),
                 DiagnosisServiceGrpc.getTraceMethod(),
@@ -133,6 +136,7 @@ public final class Permissions {
                 SinkServiceGrpc.getSkipSinkMessagesMethod(),
                 MessageServiceGrpc.getSubscribeMethod(),
                 MaintenanceServiceGrpc.getBackupMethod(),
+                BackupServiceGrpc.getBackupClusterMethod(),
                 ImportServiceGrpc.getImportStateMethod(),
                 AclServiceGrpc.getPutAclMethod(),
                 AclServiceGrpc.getUpdateAccessSettingsMethod(),

@@ -6,6 +6,7 @@ import io.carillon.metadata.MetadataException;
 import io.carillon.shard.NotLeader;
 import io.carillon.shard.store.ShardStopped;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -38,6 +39,11 @@ public final class Await {
             Thread.currentThread().interrupt();
             throw new Refused(Code.CANCELLED, "the call was cancelled");
         }
+    }
+
+    /** Paces a streaming call; cancelling the call ends the pause. */
+    public static void pause(long millis) throws InterruptedException {
+        var _ = new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
     }
 
     private static Refused refusal(ExecutionException failure) {

@@ -31,7 +31,7 @@ public final class MetadataLayout {
     static final byte[] LOG = {'l'};
     static final byte[] LEADER_ROWS = {'p'};
     static final byte[] SHARDED_ROWS = {'s'};
-    private static final byte[] TOTALS = {'t'};
+    static final byte[] TOTALS = {'t'};
 
     /** Never stored. Deleting it commits a log entry that changes nothing. */
     static final byte[] BARRIER = {'b'};

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** Copies the metadata of all shards into an empty store that has any number of shards. */
 public final class MetadataResharder {
@@ -24,6 +25,19 @@ public final class MetadataResharder {
     public MetadataResharder(int shards, ToIntFunction<String> shardOf) {
         this.shards = shards;
         this.shardOf = shardOf;
+    }
+
+    /** Whether a row of the metadata store is of a kind that this release has. */
+    public static boolean knows(byte[] storedKey) {
+        byte kind = MetadataLayout.relative(storedKey)[0];
+        return Stream.of(
+                        MetadataLayout.HEAD,
+                        MetadataLayout.LOG,
+                        MetadataLayout.TOTALS,
+                        MetadataLayout.LEADER_ROWS,
+                        MetadataLayout.GLOBAL_ROWS,
+                        MetadataLayout.SHARDED_ROWS)
+                .anyMatch(known -> known[0] == kind);
     }
 
     /** Copies a row for which {@link MetadataLayout#owns} holds. Change logs are left out. */

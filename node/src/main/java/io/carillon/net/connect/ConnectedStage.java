@@ -315,6 +315,20 @@ public final class ConnectedStage implements Stage {
         return client.identity();
     }
 
+    /** Whether a load balancer can send the client to another node when it reconnects. */
+    @AnyThread
+    public boolean isMovable() {
+        return switch (connection.listener().transport()) {
+            case TCP, TLS, WEBSOCKET, SECURE_WEBSOCKET -> true;
+            case UDP, DTLS, IN_PROCESS -> false;
+        };
+    }
+
+    @AnyThread
+    public long sinceMillis() {
+        return sinceMillis;
+    }
+
     /** False for a part of the broker itself, and for who goes on by another channel. */
     @AnyThread
     boolean isNewcomer() {

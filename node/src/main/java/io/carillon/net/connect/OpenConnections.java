@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The connections that are open, and those of clients that were let in by their ids. */
@@ -97,5 +98,9 @@ public final class OpenConnections implements ClientConnection.CloseListener {
 
     public void forEachClient(Consumer<ConnectedStage> action) {
         clients.values().forEach(action);
+    }
+
+    public Stream<ConnectedStage> clients() {
+        return clients.values().stream();
     }
 }

@@ -22,7 +22,8 @@ import picocli.CommandLine.ParentCommand;
 /** The cluster as a whole. */
 @Command(
         name = "cluster",
-        description = "Shows cluster health and replication progress, and finalizes upgrades.")
+        subcommands = {ClusterBackupCommand.class, RebalanceCommand.class},
+        description = "Shows cluster health, backs up, rebalances and finalizes upgrades.")
 final class ClusterCommand {
     @ParentCommand Carillonctl ctl;
 

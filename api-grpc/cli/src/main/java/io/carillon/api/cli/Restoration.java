@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class Restoration {
     /** Also says to a node that others may have gone on since: it does not join them with that. */
     private static final String NOTE = "backup";
 
+    private static final Integer ROOT = 0;
     private static final String STORE = "db";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -66,6 +68,12 @@ final class Restoration {
      * @throws Problem if it can't be done
      */
     Done run() {
+        if (Files.isRegularFile(backup)
+                || backup.toString().endsWith(".zip") && !Files.exists(backup)) {
+            throw new Problem(
+                    Problem.Kind.WRONG_ARGUMENTS,
+                    "this command restores a node's backup directory; for a cluster backup run: carillon --restore FILE");
+        }
         if (!Files.exists(backup.resolve(STORE).resolve("CURRENT"))) {
             throw new Problem(Problem.Kind.NOT_FOUND, "no backup found in " + backup + known());
         }
@@ -178,7 +186,8 @@ final class Restoration {
     }
 
     private void copyFile(Path from, Path to) throws IOException {
-        if (from.toString().endsWith(".sst") && owner(from).equals(owner(dataDir))) {
+        if (from.toString().endsWith(".sst")
+                && owner(from).equals(owner(Objects.requireNonNull(to.getParent())))) {
             try {
                 Files.createLink(to, from);
                 return;
@@ -207,10 +216,13 @@ final class Restoration {
         }
     }
 
-    /** To the node's user, if somebody else, who may do that, runs this. */
+    /**
+     * If root runs this, hands the file to the data directory's owner. Any other user keeps its
+     * files: a mounted volume is often owned by root and writable by group.
+     */
     private void give(Path path) throws IOException {
         Object user = owner(dataDir);
-        if (!owner(path).equals(user)) {
+        if (owner(path).equals(ROOT) && !user.equals(ROOT)) {
             Files.setAttribute(path, "unix:uid", user);
             Files.setAttribute(path, "unix:gid", Files.getAttribute(dataDir, "unix:gid"));
         }

@@ -76,12 +76,22 @@ public final class StateRows implements AutoCloseable {
      * @throws IllegalArgumentException if it is damaged
      */
     public static void putTo(Batch batch, byte[] part) {
+        forEach(part, batch::put);
+    }
+
+    /** Receives rows. */
+    public interface Visitor {
+        void row(Space space, byte[] key, byte[] value);
+    }
+
+    /** Like {@link #putTo}, for any receiver. */
+    public static void forEach(byte[] part, Visitor visitor) {
         ByteBuffer in = ByteBuffer.wrap(part);
         try {
             while (in.hasRemaining()) {
                 byte[] space = new byte[in.get()];
                 in.get(space);
-                batch.put(
+                visitor.row(
                         new Space(new String(space, StandardCharsets.US_ASCII)),
                         sized(in),
                         sized(in));

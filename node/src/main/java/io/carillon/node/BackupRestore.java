@@ -1,0 +1,166 @@
+package io.carillon.node;
+
+import io.carillon.admin.Backups;
+import io.carillon.admin.backup.BackupFile;
+import io.carillon.api.v1.BackupManifest;
+import io.carillon.config.CarillonConfig;
+import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.metadata.store.LocalCopy;
+import io.carillon.node.deployment.StartException;
+import io.carillon.shard.reshard.Resharder;
+import io.carillon.storage.PrivateFolder;
+import io.carillon.storage.StorageException;
+import io.carillon.storage.Store;
+import io.carillon.storage.rocks.RocksSettings;
+import io.carillon.storage.rocks.RocksStore;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+
+/**
+ * Fills an empty data directory from a cluster backup. The result is the store of a standalone
+ * node, from which a new cluster can also bootstrap. It appears whole or not at all.
+ */
+final class BackupRestore {
+    /** Holds the backup's ID, so that a retried job or an init container changes nothing. */
+    private static final String MARKER = "restored-from";
+
+    private static final String STORE = "db";
+    private static final RocksSettings SCRATCH = new RocksSettings(16L << 20, 16L << 20, 0, false);
+
+    private final CarillonConfig config;
+    private final Path file;
+    private final PrintStream out;
+    private final Path dataDir;
+    private final Path staging;
+
+    BackupRestore(CarillonConfig config, Path file, PrintStream out) {
+        this.config = config;
+        this.file = file;
+        this.out = out;
+        this.dataDir = config.dataDir().toAbsolutePath().normalize();
+        this.staging = staging(dataDir);
+    }
+
+    private static Path staging(Path dataDir) {
+        return dataDir.resolve("restoring");
+    }
+
+    /** Keeps a node from starting empty where a restore is running, or was interrupted. */
+    static void requireNotInterrupted(Path dataDir) {
+        if (Files.exists(staging(dataDir)) && !Files.exists(dataDir.resolve(STORE))) {
+            throw new StorageException(
+                    "a restore has not finished; repeat carillon --restore, or delete "
+                            + staging(dataDir)
+                            + " to start empty",
+                    null);
+        }
+    }
+
+    /** Returns the exit status. Blocks. */
+    int run() throws StartException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new StartException(
+                    file
+                            + " is not a readable file; pass a file of carillonctl cluster backup, or use carillonctl backup restore for a node's backup directory");
+        }
+        try (BackupFile backup = BackupFile.open(file)) {
+            PrivateFolder.make(dataDir);
+            try (FileChannel lock =
+                    FileChannel.open(
+                            dataDir.resolve("restore.lock"),
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.WRITE)) {
+                if (lock.tryLock() == null) {
+                    throw new StartException("another restore into " + dataDir + " is running");
+                }
+                if (isRestored(backup.manifest())) {
+                    out.println(
+                            dataDir
+                                    + " was already restored from this backup; nothing was changed.");
+                } else {
+                    restore(backup);
+                }
+            }
+            return 0;
+        } catch (FileSystemException e) {
+            throw new StartException(
+                    "cannot write to "
+                            + dataDir
+                            + ": "
+                            + e
+                            + "; check its permissions and free space");
+        } catch (IOException e) {
+            throw new StartException("cannot use " + file + ": " + e.getMessage());
+        }
+    }
+
+    private boolean isRestored(BackupManifest manifest) throws IOException, StartException {
+        Path store = dataDir.resolve(STORE);
+        if (!Files.exists(store)) {
+            return false;
+        }
+        Path marker = store.resolve(MARKER);
+        if (Files.exists(marker) && Files.readString(marker).equals(identity(manifest))) {
+            return true;
+        }
+        throw new StartException(
+                dataDir
+                        + " already has data; move it away, or set node.dataDir to an empty directory");
+    }
+
+    private String identity(BackupManifest manifest) {
+        return manifest.getId() + " into " + config.get(ClusterKeys.SHARDS) + " shards\n";
+    }
+
+    private void restore(BackupFile backup) throws IOException, StartException {
+        BackupManifest manifest = backup.manifest();
+        int shards = config.get(ClusterKeys.SHARDS);
+        backup.verify();
+        out.printf(
+                "Restoring the backup of cluster %s taken at %s, from %d into %d shards.%n",
+                manifest.getCluster(),
+                Instant.ofEpochSecond(manifest.getSnapshotsFrom().getSeconds()),
+                backup.shards(),
+                shards);
+        Backups.delete(staging);
+        try {
+            Resharder.Result result = fill(backup, shards);
+            Path store = staging.resolve(STORE);
+            Files.writeString(
+                    store.resolve(MARKER),
+                    identity(manifest),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.SYNC);
+            var _ = PrivateFolder.close(store); // the data directory may be a shared volume
+            Files.move(store, dataDir.resolve(STORE), StandardCopyOption.ATOMIC_MOVE);
+            try (FileChannel directory = FileChannel.open(dataDir)) {
+                directory.force(true);
+            }
+            out.printf(
+                    "Restored %d sessions and %d retained messages to %s. Start this node, and any other nodes with empty data directories.%n",
+                    result.sessions(), result.retainedMessages(), dataDir);
+        } finally {
+            Backups.delete(staging);
+        }
+    }
+
+    private Resharder.Result fill(BackupFile backup, int shards)
+            throws IOException, StartException {
+        try (RocksStore target = RocksStore.open(staging, Core.spaces(), Limits.store(config));
+                Store scratch =
+                        RocksStore.open(
+                                staging.resolve("scratch"), Resharder.SCRATCH_SPACES, SCRATCH)) {
+            NodeRecord.check(target, shards);
+            new LocalCopy(target, NodeRecord.SPACE, target::requireFeatureLevel)
+                    .adoptLevel(backup.manifest().getFeatureLevel());
+            return Resharder.copy(backup, target, shards, scratch);
+        }
+    }
+}

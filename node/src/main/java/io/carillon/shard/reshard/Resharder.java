@@ -1,0 +1,168 @@
+package io.carillon.shard.reshard;
+
+import io.carillon.cluster.replication.raft.store.StateRows;
+import io.carillon.metadata.store.MetadataResharder;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.ChunkRows;
+import io.carillon.record.RetainedRow;
+import io.carillon.record.Rows;
+import io.carillon.record.ShardRecord.Heard;
+import io.carillon.record.ShardRecord.RetainedChange;
+import io.carillon.record.ShardRecord.RetainedChanged;
+import io.carillon.record.ShardRecord.Totals;
+import io.carillon.retain.RetainedMessages;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Space;
+import io.carillon.storage.StorageException;
+import io.carillon.storage.Store;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/**
+ * Copies the rows of all shards into an empty store with any number of shards. The first pass
+ * numbers the sessions, the second copies what refers to them. The mappings are in a scratch store,
+ * so memory does not grow with the data.
+ */
+public final class Resharder {
+    public static final List<Space> SCRATCH_SPACES =
+            List.of(SessionCopier.NUMBERS, QueueCopier.BLOCKS, ExchangeCopier.PUBLISHERS);
+
+    private static final int KEY_BYTES_SHOWN = 32;
+
+    /** The rows of each old shard, in any order; read twice. */
+    public interface Source {
+        int shards();
+
+        void read(int shard, StateRows.Visitor rows) throws IOException;
+    }
+
+    /** What was copied; sessions include the queues of sinks and bridges. */
+    public record Result(long sessions, long retainedMessages) {}
+
+    private interface Pass {
+        void row(int shard, RowKind kind, byte[] key, byte[] value);
+    }
+
+    private final BufferedStore target;
+    private final SessionCopier sessions;
+    private final QueueCopier queues;
+    private final ExchangeCopier exchanges;
+    private final MetadataResharder metadata;
+    private final Totals[] retained;
+
+    private Resharder(BufferedStore target, BufferedStore scratch, int oldShards, int shards) {
+        this.target = target;
+        sessions = new SessionCopier(target, scratch, shards);
+        queues = new QueueCopier(target, scratch, shards);
+        exchanges = new ExchangeCopier(target, scratch, sessions, oldShards, shards);
+        metadata = new MetadataResharder(shards, sessions::shardOf);
+        retained = new Totals[shards];
+        Arrays.fill(retained, Totals.NONE);
+    }
+
+    /**
+     * Copies everything; durable on return.
+     *
+     * @param scratch empty, with {@link #SCRATCH_SPACES}
+     * @throws StorageException if a row is unknown or unreadable; the target is incomplete then
+     */
+    public static Result copy(Source source, Store target, int shards, Store scratch)
+            throws IOException {
+        try (BufferedStore rows = new BufferedStore(target);
+                BufferedStore mappings = new BufferedStore(scratch)) {
+            Resharder resharder = new Resharder(rows, mappings, source.shards(), shards);
+            run(source, resharder::firstPass);
+            run(source, resharder::secondPass);
+            Result result = resharder.finish();
+            rows.flush();
+            target.sync();
+            return result;
+        }
+    }
+
+    private static void run(Source source, Pass pass) throws IOException {
+        for (int i = 0; i < source.shards(); i++) {
+            int shard = i;
+            source.read(shard, (space, key, value) -> visit(pass, shard, space, key, value));
+        }
+    }
+
+    private static void visit(Pass pass, int shard, Space space, byte[] key, byte[] value) {
+        try {
+            pass.row(shard, RowKind.of(shard, space, key), key, value);
+        } catch (RuntimeException e) {
+            String hex = HexFormat.of().formatHex(key, 0, Math.min(key.length, KEY_BYTES_SHOWN));
+            throw new StorageException(
+                    "cannot copy row %s/%s of shard %d: %s"
+                            .formatted(space.name(), hex, shard, e.getMessage()),
+                    e);
+        }
+    }
+
+    private void firstPass(int shard, RowKind kind, byte[] key, byte[] value) {
+        switch (kind) {
+            case SESSION -> sessions.copy(shard, key, value);
+            case BLOCK -> queues.rememberBlock(key, value);
+            case INBOUND -> exchanges.rememberPublisher(key);
+            case RETAINED -> copyRetained(Rows.decodeRetained(value));
+            case METADATA -> metadata.add(key, value, target.batch());
+            case UNKNOWN ->
+                    throw new StorageException(
+                            "unknown kind of row; restore with the release that made the backup, or a later one",
+                            null);
+            case SUBSCRIPTION, CHUNK, QUEUE_STATE, ORIGIN, DERIVED -> {}
+        }
+    }
+
+    private void secondPass(int shard, RowKind kind, byte[] key, byte[] value) {
+        switch (kind) {
+            case SUBSCRIPTION -> withNewKey(key, value, this::copySubscription);
+            case CHUNK -> withNewKey(key, value, queues::copyChunk);
+            case QUEUE_STATE -> withNewKey(key, value, this::copyQueueState);
+            case INBOUND -> withNewKey(key, value, exchanges::copyInbound);
+            case ORIGIN -> exchanges.copyOrigin(shard, key, value);
+            case SESSION, BLOCK, RETAINED, METADATA, DERIVED, UNKNOWN -> {}
+        }
+    }
+
+    private void withNewKey(byte[] key, byte[] value, BiConsumer<byte[], byte[]> copy) {
+        byte[] newKey = sessions.rekey(key);
+        if (newKey != null) {
+            copy.accept(newKey, value);
+        }
+    }
+
+    /** Decoded only so that an unknown format fails now, not at a leader. */
+    private void copySubscription(byte[] newKey, byte[] value) {
+        var _ = Rows.decodeSubscription(Keys.filterOf(newKey), value);
+        target.batch().put(Spaces.SUBSCRIPTIONS, newKey, value);
+    }
+
+    private void copyQueueState(byte[] newKey, byte[] value) {
+        var _ = ChunkRows.decodeState(value);
+        target.batch().put(Spaces.QUEUE_STATES, newKey, value);
+    }
+
+    private void copyRetained(RetainedRow row) {
+        Topic topic = row.message().topic();
+        int shard = sessions.shardOf(topic.name());
+        retained[shard] =
+                new Totals(
+                        retained[shard].messages() + 1,
+                        retained[shard].bytes() + row.message().bytes());
+        List<RetainedChange> change = List.of(new RetainedChange(topic, row, Message.NEVER));
+        RetainedMessages.apply(
+                shard, new RetainedChanged(change, retained[shard], Heard.NOTHING), target.batch());
+    }
+
+    private Result finish() {
+        var _ = metadata.finish(target.batch());
+        return new Result(
+                sessions.finish(), Arrays.stream(retained).mapToLong(Totals::messages).sum());
+    }
+}

@@ -1,0 +1,58 @@
+package io.carillon.shard.reshard;
+
+import io.carillon.metadata.store.MetadataLayout;
+import io.carillon.metadata.store.MetadataResharder;
+import io.carillon.shard.store.Keys;
+import io.carillon.storage.Space;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** Every kind of row that a shard stores. A row that is not listed here fails a restore. */
+enum RowKind {
+    SESSION,
+    SUBSCRIPTION,
+    CHUNK,
+    QUEUE_STATE,
+    BLOCK,
+    INBOUND,
+    ORIGIN,
+    RETAINED,
+    METADATA,
+    /** Counters, totals and indexes, which follow from the other rows. */
+    DERIVED,
+    UNKNOWN;
+
+    /** See {@link Spaces} for the keys. */
+    static RowKind of(int shard, Space space, byte[] key) {
+        int length = key.length;
+        if (length < 2 || ByteBuffer.wrap(key).getShort() != shard) {
+            return UNKNOWN;
+        }
+        return switch (space.name()) {
+            case "sessions" -> SESSION.onlyIf(length == 8);
+            case "subscriptions" -> SUBSCRIPTION.onlyIf(length > 8);
+            case "queues" -> CHUNK.onlyIf(length == 16);
+            case "queue-states" -> QUEUE_STATE.onlyIf(length == 8);
+            case "messages" -> BLOCK.onlyIf(length == 8);
+            case "references" -> DERIVED.onlyIf(length == 8);
+            case "inbound" -> INBOUND.onlyIf(length == 10 || length == 12);
+            case "origins" -> ORIGIN.onlyIf(length >= 10);
+            case "retained" -> RETAINED;
+            case "retained-expiries" -> DERIVED.onlyIf(length > 10);
+            case "retained-totals" -> DERIVED.onlyIf(length == 2);
+            case "counters" -> ofCounters(shard, key);
+            default -> UNKNOWN;
+        };
+    }
+
+    private static RowKind ofCounters(int shard, byte[] key) {
+        if (MetadataLayout.owns(key)) {
+            return METADATA.onlyIf(MetadataResharder.knows(key));
+        }
+        return DERIVED.onlyIf(key.length == 2 || Arrays.equals(key, Keys.blockMark(shard)));
+    }
+
+    private RowKind onlyIf(boolean keyFits) {
+        return keyFits ? this : UNKNOWN;
+    }
+}

@@ -1,0 +1,92 @@
+package io.carillon.shard.reshard;
+
+import io.carillon.record.Rows;
+import io.carillon.record.SessionRow;
+import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeadLetterSession;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.shard.will.Wills;
+import io.carillon.storage.Space;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Moves sessions to the shards of their client IDs, and maps their old numbers to the new ones. */
+final class SessionCopier {
+    /** Scratch: old session number, or origin of a will, → the new one. */
+    static final Space NUMBERS = new Space("numbers");
+
+    private final BufferedStore target;
+    private final BufferedStore scratch;
+    private final long[] counts;
+    private long persistent;
+
+    SessionCopier(BufferedStore target, BufferedStore scratch, int shards) {
+        this.target = target;
+        this.scratch = scratch;
+        this.counts = new long[shards];
+    }
+
+    void copy(int oldShard, byte[] key, byte[] value) {
+        SessionRow old = Rows.decodeSession(Keys.numberOf(key), value);
+        if (!old.durable() && !old.hasWill()) {
+            return; // it only fences a connection to the old cluster
+        }
+        String sinkQueue = DeadLetterSession.queueOf(old.clientId());
+        String clientId =
+                sinkQueue == null
+                        ? old.clientId()
+                        : DeadLetterSession.clientId(sinkQueue, this::shardOf);
+        int shard = shardOf(clientId);
+        long count = ++counts[shard];
+        long number = Keys.number(shard, count);
+        // Epochs start over in the new cluster, and attachments must be below the first.
+        long attachment = old.attachment() == 0 ? 0 : count;
+        SessionRow row =
+                new SessionRow(
+                        number,
+                        clientId,
+                        old.principal(),
+                        old.durable(),
+                        old.expirySeconds(),
+                        attachment,
+                        0,
+                        old.opened(),
+                        old.detachedAtMillis(),
+                        old.will(),
+                        old.sentSeq());
+        target.batch().put(Spaces.SESSIONS, Keys.of(number), Rows.encode(row));
+        scratch.putNumber(NUMBERS, key, number);
+        if (old.hasWill()) {
+            scratch.putNumber(
+                    NUMBERS,
+                    Keys.of(Wills.originOf(oldShard, old.attachment())),
+                    Wills.originOf(shard, attachment));
+        }
+        persistent += old.durable() ? 1 : 0;
+    }
+
+    /** 0 if the backup has no such session or will. */
+    long renumber(long old) {
+        return scratch.getNumber(NUMBERS, Keys.of(old));
+    }
+
+    /** The new key of a session's row; null if the session has ended, so nothing would read it. */
+    byte @Nullable [] rekey(byte[] key) {
+        long number = renumber(Keys.numberOf(key));
+        return number == 0 ? null : ByteBuffer.wrap(key.clone()).putLong(number).array();
+    }
+
+    int shardOf(String name) {
+        return Shards.number(name, counts.length);
+    }
+
+    /** Writes the counters, and returns the number of persistent sessions. */
+    long finish() {
+        for (int shard = 0; shard < counts.length; shard++) {
+            target.putNumber(
+                    Spaces.COUNTERS, Keys.shard(shard), Keys.number(shard, counts[shard] + 1));
+        }
+        return persistent;
+    }
+}
