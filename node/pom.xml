@@ -262,6 +262,7 @@
                 <delete dir="${dist}/lib"/>
                 <copy todir="${dist}" preservelastmodified="true">
                   <fileset dir="src/main/dist"/>
+                  <fileset dir="${project.basedir}" includes="docs/**"/>
                   <fileset dir="${project.basedir}/.." includes="LICENSE"/>
                 </copy>
                 <chmod dir="${dist}/bin" includes="*" perm="755"/>

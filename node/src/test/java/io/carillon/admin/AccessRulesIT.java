@@ -19,6 +19,7 @@ import io.carillon.api.v1.ExplainRequest;
 import io.carillon.api.v1.Explanation;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.config.ConfigReader;
+import io.carillon.docs.Manual;
 import io.carillon.e2e.broker.Tool;
 import io.carillon.node.Broker;
 import io.carillon.testing.AdminCalls;
@@ -43,13 +44,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The access rules of the README at a running node: what clients may do, and what becomes of them
+ * The access rules of the manual at a running node: what clients may do, and what becomes of them
  * when the file changes. The user {@code ann} has a certificate, devices have a password.
  */
 @WithOwnNodes
 final class AccessRulesIT {
     private static final long DEADLINE_SECONDS = 20;
-    private static final Path README = Path.of("docs/configuration.md");
     private static final String PASSWORD = "secret";
 
     @TempDir Path folder;
@@ -60,10 +60,8 @@ final class AccessRulesIT {
     private X509Bundle ann;
     private Broker broker;
 
-    /** What stands between the fences of a section of the README, with the number of its block. */
-    private static String example(int number) throws Exception {
-        String section = Files.readString(README).split("\n## Access control\n", 2)[1];
-        return section.split("\n```[a-z]*\n")[2 * number + 1];
+    private static String example() throws Exception {
+        return Manual.example("acl.md", "YAML rules").stripTrailing();
     }
 
     private void start(String name, String rules) throws Exception {
@@ -177,7 +175,7 @@ final class AccessRulesIT {
 
     @Test
     void clientsMayDoWhatTheRulesSay() throws Exception {
-        start("acl.yaml", example(0));
+        start("acl.yaml", example());
         Mqtt5BlockingClient press = device("press-7");
         press.connect();
         publish(press, "devices/press-7/up");
@@ -242,7 +240,7 @@ final class AccessRulesIT {
 
     @Test
     void aRightThatIsTakenAwayEndsDeliveries() throws Exception {
-        start("acl.yaml", example(0));
+        start("acl.yaml", example());
         Mqtt5BlockingClient seven = device("press-7");
         Mqtt5BlockingClient eight = device("press-8");
         seven.connect();
@@ -254,7 +252,7 @@ final class AccessRulesIT {
         publish(seven, "devices/press-7/up");
         publish(eight, "devices/press-8/up");
 
-        String less = example(0) + "\n  - {deny: subscribe, topics: devices/press-7/up}\n";
+        String less = example() + "\n  - {deny: subscribe, topics: devices/press-7/up}\n";
         Files.writeString(file, less);
         assertContains("n1 ", ctl("acl", "reload"));
         try (Mqtt5Publishes received = desk.publishes(MqttGlobalPublishFilter.ALL)) {
@@ -276,7 +274,7 @@ final class AccessRulesIT {
             assertEquals("devices/press-8/up", next(received));
 
             // The right is given back, and nobody tells the node.
-            Files.writeString(file, example(0));
+            Files.writeString(file, example());
             Awaitility.await()
                     .atMost(DEADLINE_SECONDS, TimeUnit.SECONDS)
                     .until(
@@ -290,7 +288,7 @@ final class AccessRulesIT {
     /** Retained messages and wills wait for others, who are to get nothing that is not allowed. */
     @Test
     void whatSomebodyLeftBehindGoesWithHisRight() throws Exception {
-        start("acl.yaml", example(0));
+        start("acl.yaml", example());
         Mqtt5BlockingClient desk = ann("desk");
         desk.connectWith().willPublish().topic("devices/a/up").applyWillPublish().send();
         for (String topic : List.of("devices/a/up", "devices/b/up")) {
@@ -303,7 +301,7 @@ final class AccessRulesIT {
         }
         assertEquals(Set.of("devices/a/up", "devices/b/up"), retained("before", 0, 2));
 
-        String less = example(0) + "\n  - {deny: publish, user: ann, topics: devices/a/up}\n";
+        String less = example() + "\n  - {deny: publish, user: ann, topics: devices/a/up}\n";
         Files.writeString(file, less);
         assertContains("n1 ", ctl("acl", "reload"));
         assertEquals(Set.of("devices/b/up"), retained("transient", 0, 1));
@@ -341,7 +339,7 @@ final class AccessRulesIT {
     @Tag("programs")
     @Test
     void mosquittosFileIsReadAsItIs() throws Exception {
-        start("acl", example(2));
+        start("acl", Manual.example("acl.md", "Mosquitto's acl_file"));
         List<String> asAnn =
                 List.of(
                         "-p",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.ConfigReader;
+import io.carillon.docs.Manual;
 import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.ClientKind;
 import io.carillon.e2e.client.ClientOptions;
@@ -225,7 +226,7 @@ final class MosquittoBridgeIT {
     }
 
     @Test
-    void theExampleOfTheReadmeServes() throws Exception {
+    void theExampleOfTheManualServes() throws Exception {
         Certificates.write(folder);
         Path users = Files.writeString(folder.resolve("users"), "");
         Commands.run("mosquitto_passwd", "-b", users.toString(), "plant-7", "secret");
@@ -238,10 +239,8 @@ final class MosquittoBridgeIT {
                         "certfile " + folder.resolve("server.pem"),
                         "keyfile " + folder.resolve("server.key"),
                         "password_file " + users)) {
-            String readme = Files.readString(Path.of("docs/configuration.md"));
-            String section = readme.substring(readme.indexOf("\n## Bridges to other brokers\n"));
             String yaml =
-                    section.split("```(yaml)?\n")[1]
+                    Manual.example("bridges.md", "Bridges")
                             .replace("/etc/carillon/", folder + "/")
                             .replaceAll("mqtt-\\d.example.org:8883", "127.0.0.1:" + port);
             Path file = Files.writeString(folder.resolve("carillon.yaml"), yaml);

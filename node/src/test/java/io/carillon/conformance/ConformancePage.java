@@ -16,11 +16,10 @@ final class ConformancePage {
             """
             # Conformance
 
-            Every normative statement of the MQTT standards that binds a server, with the code that
-            satisfies it and the test that proves it. The words are ours and short: what counts is
-            the standard. Code and tests name a statement of MQTT 5.0 as `[MQTT-3.1.4-3]` and one of
-            MQTT 3.1.1 as `[MQTT3-3.1.4-5]`; this page is made from those names by `ConformanceTest`,
-            which fails when it is stale and says how to make it again. An empty cell is work to do.
+            Every normative statement of the MQTT standards that applies to a server, with its
+            implementation and its test. The summaries are not normative. Code and tests cite MQTT 5.0
+            as `[MQTT-3.1.4-3]` and MQTT 3.1.1 as `[MQTT3-3.1.4-5]`, and `ConformanceTest` generates
+            this page from those citations. An empty cell means that nothing cites the statement.
             """;
 
     private final List<Statement> statements;

@@ -58,10 +58,11 @@ class ConformancePageTest {
         assertEquals(List.of(), page.unknown());
         assertLine(
                 text,
-                "| `[MQTT-1.0.0-1]` | a \\| b | [A#a](src/main/java/A.java)"
-                        + "<br>[A#b](src/main/java/A.java) |  |");
+                "| `[MQTT-1.0.0-1]` | a \\| b | [A#a](../src/main/java/A.java)"
+                        + "<br>[A#b](../src/main/java/A.java) |  |");
         assertLine(
-                text, "| `[MQTT3-1.0.0-1]` | keep it |  | [B](../cluster/src/test/java/B.java) |");
+                text,
+                "| `[MQTT3-1.0.0-1]` | keep it |  | [B](../../cluster/src/test/java/B.java) |");
         assertLine(text, "| `[MQTT3-7.0.0-1]` | bridge | not applicable: no bridge here |  |");
         assertTrue(!text.contains("for clients"));
         assertLine(

@@ -24,7 +24,7 @@ final class ClientIdLoginTest {
         users.set("ann", PasswordFile.hash("pencil".getBytes(UTF_8), false));
         Authority authority = new Authority(folder);
         try (Node node =
-                Node.start(folder, authority, "Client ids", "", "auth.allowAnonymous=true")) {
+                Node.start(folder, authority, "Client IDs", "", "auth.allowAnonymous=true")) {
             assertEquals(
                     CLIENT_IDENTIFIER_NOT_VALID,
                     connect(node.plainClient("pump-7").simpleAuth(password("ann", "pencil"))));

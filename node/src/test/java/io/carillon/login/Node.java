@@ -7,6 +7,7 @@ import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5ConnAckException;
 import com.hivemq.client.mqtt.mqtt5.message.auth.Mqtt5SimpleAuth;
 import com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAckReasonCode;
 import io.carillon.config.ConfigReader;
+import io.carillon.docs.Manual;
 import io.carillon.node.Broker;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.charset.StandardCharsets;
@@ -16,14 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A running node with a configuration of the documentation, and clients for it. */
 record Node(Broker broker, Authority authority) implements AutoCloseable {
-    private static final Path README = Path.of("docs/configuration.md");
-
     /**
      * Starts a node as a section of the documentation says.
      *
@@ -32,14 +29,9 @@ record Node(Broker broker, Authority authority) implements AutoCloseable {
      */
     static Node start(Path folder, Authority authority, String section, String url, String... more)
             throws Exception {
-        Matcher found =
-                Pattern.compile("\n### " + section + "\n.*?```yaml\n(.*?)```", Pattern.DOTALL)
-                        .matcher(Files.readString(README));
-        if (!found.find()) {
-            throw new AssertionError(README + " has no configuration under " + section);
-        }
+        String page = section.equals("Client certificates") ? "tls.md" : "authentication.md";
         String yaml =
-                found.group(1)
+                Manual.example(page, section)
                         .replace("/etc/carillon/", folder + "/")
                         .replace("0.0.0.0:8883", "127.0.0.1:0")
                         .replaceAll("(keys|url): https://\\S+", "$1: " + url);

@@ -50,7 +50,7 @@ final class TokenLoginTest {
                 Node.start(
                         folder,
                         authority,
-                        "Tokens",
+                        "JWT",
                         Authority.url(loginService),
                         "auth.jwt.clockSkew=0");
     }
@@ -90,7 +90,7 @@ final class TokenLoginTest {
     void withoutKeysTheClientIsNotToBlame() throws Exception {
         node.close();
         loginService.stop(0);
-        node = Node.start(folder, authority, "Tokens", Authority.url(loginService));
+        node = Node.start(folder, authority, "JWT", Authority.url(loginService));
         assertEquals(SERVER_UNAVAILABLE, connectWith(issuer.token("ann")));
     }
 

@@ -1,5 +1,5 @@
 /**
- * Clients that prove who they are to a running node, over real TLS, each way as {@code README.md}
- * of this module configures it.
+ * Clients that prove who they are to a running node, over real TLS, each way as the manual of this
+ * module configures it.
  */
 package io.carillon.login;

@@ -47,6 +47,7 @@ final class DistributionIT {
                         "bin/carillon-cluster",
                         "lib/java-home.sh",
                         "conf/carillon.yaml",
+                        "docs/README.md",
                         "LICENSE")) {
             assertTrue(Files.isRegularFile(DISTRIBUTION.resolve(file)), file);
         }

@@ -18,6 +18,7 @@ import com.hivemq.client.mqtt.mqtt5.message.connect.connack.Mqtt5ConnAckReasonCo
 import com.hivemq.client.mqtt.mqtt5.message.disconnect.Mqtt5DisconnectReasonCode;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.config.ConfigReader;
+import io.carillon.docs.Manual;
 import io.carillon.testing.Commands;
 import io.carillon.testing.InstalledProgram;
 import java.net.InetSocketAddress;
@@ -35,10 +36,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients with passwords at a whole node, which has the configuration that the README shows. */
+/** Clients with passwords at a whole node, which has the configuration that the manual shows. */
 final class PasswordsTest {
     private static final byte[] PENCIL = "pencil".getBytes(UTF_8);
-    private static final String README_FILE = "/etc/carillon/mqtt-users";
+    private static final String EXAMPLE_FILE = "/etc/carillon/mqtt-users";
 
     /** What {@code mosquitto_passwd -b FILE ann pencil} writes. */
     private static final String OF_MOSQUITTO_PASSWD =
@@ -54,10 +55,9 @@ final class PasswordsTest {
         file = folder.resolve("mqtt-users");
         Files.writeString(file, OF_MOSQUITTO_PASSWD);
         PasswordFile.open(file).set("meter", PasswordFile.hash("secret".getBytes(UTF_8), true));
-        String readme = Files.readString(Path.of("docs/configuration.md"));
-        String section = readme.substring(readme.indexOf("\n### Passwords\n"));
-        String yaml = section.substring(section.indexOf("```yaml\n") + 8);
-        yaml = yaml.substring(0, yaml.indexOf("```")).replace(README_FILE, file.toString());
+        String yaml =
+                Manual.example("authentication.md", "Passwords")
+                        .replace(EXAMPLE_FILE, file.toString());
         List<String> settings =
                 List.of(
                         "node.dataDir=" + folder.resolve("data"),

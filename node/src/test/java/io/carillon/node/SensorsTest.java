@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.hivemq.client.mqtt.MqttGlobalPublishFilter;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
+import io.carillon.docs.Manual;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Commands;
 import io.carillon.testing.InstalledProgram;
@@ -549,10 +550,9 @@ final class SensorsTest extends AmongSensors {
     }
 
     @Test
-    void theExampleOfTheReadmeServes() throws Exception {
-        String readme = Files.readString(Path.of("docs/configuration.md"));
-        String section = readme.substring(readme.indexOf("\n## Sensors (MQTT-SN)\n"));
-        Path yaml = Files.writeString(data.resolve("c.yaml"), section.split("```(yaml)?\n")[1]);
+    void theExampleOfTheManualServes() throws Exception {
+        Path yaml =
+                Files.writeString(data.resolve("c.yaml"), Manual.example("mqtt-sn.md", "MQTT-SN"));
         Broker broker = start(Optional.of(yaml));
         sensor(broker)
                 .play(
