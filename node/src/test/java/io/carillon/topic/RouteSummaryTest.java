@@ -87,7 +87,7 @@ class RouteSummaryTest {
     @Test
     void theStoredFormDoesNotChange() {
         assertEquals(
-                "PIN",
+                "000001430000000000000200000000000000070100007fb5fbe8f0",
                 HexFormat.of()
                         .formatHex(page(7, "dev/+/cmd/#").getBytes(StandardCharsets.ISO_8859_1)));
     }
