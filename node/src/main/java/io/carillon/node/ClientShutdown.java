@@ -43,7 +43,9 @@ final class ClientShutdown implements AutoCloseable {
         long start = System.nanoTime();
         handover.run();
         long millisLeft = budgetMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-        long steps = Math.max(1, Math.min(stepsMax * 3 / 4, millisLeft / 2 / STEP_MILLIS));
+        // A quarter of the budget stays for leaving the cluster and closing the store.
+        long paceMillis = (millisLeft - budgetMillis / 4) * 3 / 4;
+        long steps = Math.max(1, Math.min(stepsMax * 3 / 4, paceMillis / STEP_MILLIS));
         stepMin =
                 Math.clamp(
                         Math.ceilDiv(connections.openConnections(), steps),
