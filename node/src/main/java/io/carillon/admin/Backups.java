@@ -155,7 +155,7 @@ public final class Backups {
         made.putAll(origin);
         made.setProperty("made", Instant.now().toString());
         try (Writer text = Files.newBufferedWriter(note)) {
-            made.store(text, "A copy of a node's data; see node/docs/backup.md");
+            made.store(text, "Carillon backup; restore it with carillonctl backup restore");
         }
     }
 

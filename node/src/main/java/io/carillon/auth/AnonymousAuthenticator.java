@@ -42,11 +42,10 @@ public record AnonymousAuthenticator(AnonymousPolicy policy) implements Authenti
 
     /** Behind a proxy on this host everybody would be here. */
     private static String proxied(String header) {
-        return "anonymous clients are allowed from this host only, and this one comes by a proxy, as"
-                + " its header "
+        return "anonymous clients are allowed from this host only, and the header "
                 + header
-                + " says: give clients a way to log in, or set auth.allowAnonymous to true to let in"
-                + " whoever reaches the proxy";
+                + " shows that this one came through a proxy: configure authentication, or set"
+                + " auth.allowAnonymous to true to accept any client that reaches the proxy";
     }
 
     private static AuthResult.Refused refused(Login login, String cause) {

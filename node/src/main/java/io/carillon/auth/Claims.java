@@ -58,7 +58,8 @@ public record Claims(Map<String, ?> values) {
             try {
                 filters.add(TopicFilter.of(text));
             } catch (InvalidTopic e) {
-                throw new AuthException(name + " holds no topic filter: " + e.getMessage(), e);
+                throw new AuthException(
+                        name + " contains an invalid topic filter: " + e.getMessage(), e);
             }
         }
         return filters;
@@ -94,7 +95,7 @@ public record Claims(Map<String, ?> values) {
         List<String> texts = new ArrayList<>();
         for (Object element : elements) {
             if (!(element instanceof String text)) {
-                throw new AuthException(name + " holds something that is not text");
+                throw new AuthException(name + " contains a value that is not text");
             }
             texts.add(text);
         }

@@ -28,7 +28,7 @@ public record ClientIdRule(ClientIdPolicy policy, boolean certified) {
         String user = identity.userName();
         if (user == null) {
             return refused(
-                    "auth.clientId keeps client ids for users: without a user name leave it empty");
+                    "auth.clientId reserves client IDs for users: an anonymous client must use an empty ID");
         }
         return clientId.equals(user)
                         || policy == ClientIdPolicy.USER_PREFIX && isLonger(clientId, user)
@@ -37,9 +37,8 @@ public record ClientIdRule(ClientIdPolicy policy, boolean certified) {
                         "auth.clientId lets user "
                                 + user
                                 + (policy == ClientIdPolicy.USER
-                                        ? " have no client id but its name"
-                                        : " have client ids only that are its name, or its name, a"
-                                                + " character like - and more"));
+                                        ? " use only its name as the client ID"
+                                        : " use only its name as the client ID, optionally followed by a separator such as - and a suffix"));
     }
 
     /** With a border between: ann is not to have what may be anna's. */

@@ -129,7 +129,7 @@ public final class FailedAttempts {
                 ? heldOff(
                         "too many wrong passwords for user "
                                 + attempt.user()
-                                + " or from its address: for up to a minute none is looked at")
+                                + " or from its address: logins are blocked for up to a minute")
                 : null;
     }
 

@@ -81,20 +81,23 @@ public record CarillonConfig(
                             ListenerKeys.SECTION,
                             Section.of(
                                     "auth",
-                                    "Who may connect.",
+                                    "Authentication.",
                                     AuthConfig.KEYS,
                                     PasswordConfig.KEYS,
                                     CertificateConfig.KEYS,
                                     JwtKeys.KEYS,
                                     WebhookConfig.KEYS),
-                            Section.of("acl", "What clients may do.", AclKeys.KEYS),
+                            Section.of(
+                                    "acl",
+                                    "Authorization: the access control list (ACL).",
+                                    AclKeys.KEYS),
                             Section.of(
                                     "mqtt",
-                                    "The protocol's limits, for each client unless said otherwise.",
+                                    "MQTT limits and features. Limits apply per client unless stated otherwise.",
                                     MqttKeys.KEYS),
                             Section.of(
                                     "mqttsn",
-                                    "Clients of listeners of type mqttsn and mqttsns; what holds for others does for them, too.",
+                                    "MQTT-SN listeners (mqttsn and mqttsns). The mqtt settings also apply to their clients.",
                                     MqttSnConfig.KEYS),
                             Section.of(
                                     "storage",
@@ -102,7 +105,7 @@ public record CarillonConfig(
                                     StorageKeys.KEYS),
                             Section.of(
                                     "cluster",
-                                    "Many nodes that are one broker.",
+                                    "Clustering and replication.",
                                     ClusterKeys.KEYS,
                                     AddressConfig.KEYS,
                                     DiscoveryKeys.KEYS,
@@ -112,7 +115,7 @@ public record CarillonConfig(
                             SinkKeys.SECTION,
                             Section.of(
                                     "admin",
-                                    "The admin API, for carillonctl and others.",
+                                    "The admin API, used by carillonctl and the console.",
                                     AdminConfig.KEYS,
                                     AdminHttpConfig.KEYS,
                                     AdminTlsConfig.KEYS),
@@ -120,8 +123,8 @@ public record CarillonConfig(
                                     "http",
                                     "Metrics for Prometheus and health checks.",
                                     HttpKeys.KEYS),
-                            Section.of("sys", "The broker's own topics, $SYS.", SysKeys.KEYS),
-                            Section.of("log", "The log on standard output.", LogConfig.KEYS)));
+                            Section.of("sys", "Broker statistics under $SYS.", SysKeys.KEYS),
+                            Section.of("log", "Logging to standard output.", LogConfig.KEYS)));
 
     static CarillonConfig from(Values values, MemoryBudget memory, Problems problems) {
         Map<String, Object> settings = new TreeMap<>();
@@ -237,8 +240,8 @@ public record CarillonConfig(
         return webSocket
                 ? List.of()
                 : List.of(
-                        "no listener is for WebSocket: the one at 127.0.0.1:8083 is there only as"
-                                + " long as no listener is set; listeners.websocket.bind adds it");
+                        "no WebSocket listener: the default at 127.0.0.1:8083 applies only if no listener is"
+                                + " configured; set listeners.websocket.bind to add it");
     }
 
     /** What is allowed and probably not meant: one sentence each, for the log at start. */
@@ -257,18 +260,16 @@ public record CarillonConfig(
             case FALSE -> {
                 if (!known) {
                     warnings.add(
-                            "auth.allowAnonymous is false and clients cannot prove who they are:"
-                                    + " no client can connect. Set auth.passwords, auth.jwt,"
-                                    + " auth.http or, on a listener of type mqtts or wss,"
+                            "auth.allowAnonymous is false and no authentication method is configured: no client can"
+                                    + " connect. Set auth.passwords, auth.jwt, auth.http or, on an mqtts or wss listener,"
                                     + " listeners.NAME.tls.clientAuth; or allow anonymous clients");
                 }
             }
             case LOOPBACK -> {
                 if (reachable && !known) {
                     warnings.add(
-                            "auth.allowAnonymous is loopback and clients cannot prove who they"
-                                    + " are: only clients on this host can connect, whatever the"
-                                    + " listeners bind");
+                            "auth.allowAnonymous is loopback and no authentication method is configured: only clients on"
+                                    + " this host can connect, regardless of the listeners' bind addresses");
                 }
             }
             case TRUE -> {
@@ -278,8 +279,8 @@ public record CarillonConfig(
                                         each.access().allowAnonymous().isEmpty()
                                                 && isUnrestricted(each))) {
                     warnings.add(
-                            "auth.allowAnonymous is true: whoever reaches the listeners can"
-                                    + " publish and subscribe to everything");
+                            "auth.allowAnonymous is true: any client that reaches a listener can publish and subscribe"
+                                    + " to everything");
                 }
             }
         }
@@ -305,7 +306,7 @@ public record CarillonConfig(
         warnings.addAll(memory.warnings());
         if (get(MqttKeys.MAX_PACKET_SIZE) == memory.packetBytesMax()) {
             warnings.add(
-                    "mqtt.maxPacketSize is %d bytes, the most for which this node has memory"
+                    "mqtt.maxPacketSize is %d bytes, the maximum that this node's memory allows"
                             .formatted(memory.packetBytesMax()));
         }
         return List.copyOf(warnings);

@@ -190,7 +190,7 @@ record AdminApi(
                         + bind
                         + ": "
                         + Objects.requireNonNullElse(e.getCause(), e).getMessage()
-                        + "; mend that, or choose another port or stop what uses it");
+                        + "; correct the address, choose another port, or stop the process that uses it");
     }
 
     private CarillonConfig config() {

@@ -114,7 +114,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         rules = rules(config);
         for (AclFile file : rules.files()) {
             parts.add(
-                    "eye on the access rules",
+                    "ACL watcher",
                     FileWatch.start(List.of(file.path()), timer, LOOK_MILLIS, file::reload));
             if (file.goesByClientId()
                     && config.listeners().values().stream()
@@ -125,15 +125,14 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                                                             .applyTo(auth)
                                                             .leavesClientIdsFree())) {
                 LOG.warn(
-                        "{} has rules for client ids (%c, client), and any user may have any client"
-                                + " id that is free: use %u and user, or set auth.clientId",
+                        "{} has rules for client IDs (%c, client), but any user may claim any unused client ID: use"
+                                + " %u and user, or set auth.clientId",
                         file.path());
             }
             if (file.goesByUserName() && !config.namesUsers()) {
                 LOG.warn(
-                        "{} has rules for users (user, group, %u) that apply to nobody: a user name"
-                                + " counts only if it is proven, and clients have no way to do"
-                                + " that. Set auth.passwords.file or another way to log in",
+                        "{} has rules for users (user, group, %u) that never apply: only authenticated user names"
+                                + " count, and no authentication method is configured. Set auth.passwords.file or another method",
                         file.path());
             }
         }
@@ -185,7 +184,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         try {
             return new ListenerAcls(config);
         } catch (AclException e) {
-            throw new StartException("the access rules can't be used:\n" + e.getMessage());
+            throw new StartException("the ACL can't be used:\n" + e.getMessage());
         }
     }
 

@@ -136,7 +136,7 @@ record Core(
         // Who gets what.
         IoLoops ioLoops =
                 parts.add("event loops", IoLoops.start(eventLoops, config.get(NodeKeys.IO)));
-        LOG.info("{} event loops by {}", eventLoops, ioLoops.transport());
+        LOG.info("{} event loops using {}", eventLoops, ioLoops.transport());
         ClientAccess access =
                 parts.add("client access", ClientAccess.open(config, ioLoops.group(), bans));
         EventLoopDeliveries deliveryLoops =
@@ -267,8 +267,8 @@ record Core(
     private static void tell(StoredBefore stored, Path dataDir) {
         if (stored.isNew() && !dataDir.isAbsolute()) {
             LOG.info(
-                    "{}; node.dataDir is {}, below the folder that this process was started in: if"
-                            + " the node had data before, start it there",
+                    "{}; node.dataDir is {}, relative to the working directory: if you expected existing data,"
+                            + " start the node from its previous directory",
                     stored,
                     dataDir);
         } else {

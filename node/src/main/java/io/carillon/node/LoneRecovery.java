@@ -44,11 +44,12 @@ final class LoneRecovery {
         this.gone = nodes(gone);
         this.out = out;
         if (!config.get(ClusterKeys.ENABLED)) {
-            throw new StartException("cluster.enabled is false: a node on its own has no others");
+            throw new StartException(
+                    "cluster.enabled is false: a standalone node has nothing to recover");
         }
         if (this.gone.contains(self)) {
             throw new StartException(
-                    "node " + self + " is this one: run the command on a node that is left");
+                    "node " + self + " is this one: run the command on a surviving node");
         }
     }
 
@@ -91,10 +92,10 @@ final class LoneRecovery {
             out.println(
                     "DONE: "
                             + lost.size()
-                            + " shards go on from what this node has. Start the node now; it tells"
-                            + " the others by "
+                            + " shards were recovered from this node's replicas. Start the node now; it reports the lost"
+                            + " nodes listed in "
                             + requests.goneFile()
-                            + " who is gone.");
+                            + " to the cluster.");
             return 0;
         } catch (IllegalStateException e) {
             throw new StartException(String.valueOf(e.getMessage()));
@@ -118,10 +119,10 @@ final class LoneRecovery {
                         config.dataDir()
                                 + " is a backup, and "
                                 + replica.shard()
-                                + " has a majority of its copies without "
+                                + " still has a quorum with newer data without "
                                 + names(gone.stream())
-                                + ", which have gone on since: start this node with an empty"
-                                + " directory, and they fill it. If more nodes are gone, name all");
+                                + ": start this node with an empty directory to rebuild its replicas. If more nodes are lost,"
+                                + " list them all");
             }
         }
     }
@@ -140,15 +141,14 @@ final class LoneRecovery {
         }
         out.println(
                 others
-                        + " shards are left alone: they have no replica here, or a majority without "
+                        + " shards are unchanged: they have no replica here, or have a quorum without "
                         + names(gone.stream()));
         if (!lost.isEmpty()) {
             out.println(
-                    "WHAT WAS ACKNOWLEDGED AND IS ONLY ON THOSE NODES IS LOST for "
+                    "ACKNOWLEDGED DATA THAT IS ONLY ON THOSE NODES IS LOST for "
                             + lost.size()
-                            + " shards: sessions, queued and retained messages, and that they were"
-                            + " delivered. Nodes named here must never run again with the data"
-                            + " that they had.");
+                            + " shards: sessions, queued and retained messages, and delivery state. The listed nodes must"
+                            + " never be started with their old data.");
         }
         return lost;
     }
@@ -167,23 +167,22 @@ final class LoneRecovery {
                         + " on "
                         + names(voters);
         if (replica.unusable() != null) {
-            out.println(what + ": CAN'T GO ON HERE, " + replica.unusable());
+            out.println(what + ": CANNOT BE RECOVERED HERE, " + replica.unusable());
             return false;
         }
         out.println(
                 what
-                        + ": goes on from entry "
+                        + ": recovers from local entry "
                         + replica.lastIndex()
                         + " of term "
-                        + replica.lastTerm()
-                        + " here");
+                        + replica.lastTerm());
         List<NodeId> rivals = living(replica).filter(node -> !node.equals(self)).toList();
         if (!rivals.isEmpty()) {
             out.println(
                     "    "
                             + names(rivals.stream())
-                            + " may have it too: RECOVER IT ON ONE NODE ONLY, the one whose last"
-                            + " entry is of the higher term, and of the same term the higher one");
+                            + " may also have a replica: RECOVER IT ON ONE NODE ONLY, the one with the highest term or, if"
+                            + " terms are equal, the highest entry");
         }
         return true;
     }

@@ -70,11 +70,11 @@ public final class PeerCodec {
             FieldReader in = new FieldReader(bytes, Damaged::new);
             PeerMessage message = get(in.getByte(), in);
             if (!in.atEnd()) {
-                throw new UnreadableMessage("a message with more behind it");
+                throw new UnreadableMessage("a message with trailing bytes");
             }
             return message;
         } catch (Damaged | IllegalArgumentException | InvalidTopic e) {
-            throw new UnreadableMessage("a damaged message (" + e.getMessage() + ")");
+            throw new UnreadableMessage("a corrupt message (" + e.getMessage() + ")");
         }
     }
 

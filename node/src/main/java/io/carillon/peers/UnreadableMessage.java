@@ -8,7 +8,6 @@ public final class UnreadableMessage extends Exception {
         super(
                 "another node sent "
                         + what
-                        + ", which this release cannot read: run the same release on all nodes, or two"
-                        + " that follow each other");
+                        + ", which this release cannot read: run the same release on all nodes, or two consecutive ones");
     }
 }

@@ -309,6 +309,6 @@ public final class TransientSession {
     private static ProtocolViolation violation(String packet, int packetId, InFlight sent) {
         return new ProtocolViolation(
                 ReasonCode.PROTOCOL_ERROR,
-                packet + " " + packetId + " came where " + sent.awaits() + " is due");
+                packet + " " + packetId + " received, but " + sent.awaits() + " was expected");
     }
 }

@@ -136,7 +136,7 @@ final class LeaderImports {
         bytes += part.isFirst() ? SessionBytes.of(part.clientId(), part.owner(), 0) : 0;
         String limit = shard.sessionQuota().exceededBy(bytes, part.owner().userName());
         return limit != null
-                ? "durable sessions take as much memory as they may (" + limit + ")"
+                ? "durable sessions have reached their size limit (" + limit + ")"
                 : queueing.obstacle();
     }
 

@@ -324,7 +324,7 @@ final class Shard implements ShardMachine<ShardRecord> {
         try {
             return leadership.read(query);
         } catch (ShardStopped e) {
-            LOG.debug("shard {} is not read now: {}", site.number(), e.getMessage());
+            LOG.debug("cannot read shard {}: {}", site.number(), e.getMessage());
             return null;
         }
     }

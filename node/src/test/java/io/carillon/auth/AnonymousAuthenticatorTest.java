@@ -71,7 +71,7 @@ final class AnonymousAuthenticatorTest {
         AuthResult.Refused refused =
                 assertInstanceOf(AuthResult.Refused.class, check(AnonymousPolicy.LOOPBACK, login));
         assertEquals(ReasonCode.NOT_AUTHORIZED, refused.reason());
-        assertTrue(refused.cause().contains("its header X-Real-IP says"), refused::cause);
+        assertTrue(refused.cause().contains("the header X-Real-IP shows"), refused::cause);
         assertTrue(refused.cause().contains("auth.allowAnonymous"), refused::cause);
         assertInstanceOf(AuthResult.Accepted.class, check(AnonymousPolicy.TRUE, login));
     }

@@ -88,7 +88,7 @@ final class RecoveryIT {
                         () -> last.command("--recover-alone", "node-1,node-2"));
         assertTrue(dry.getMessage().contains("NOTHING HAS BEEN CHANGED"), dry.getMessage());
         String done = last.command("--recover-alone", "node-1,node-2", "--yes");
-        assertTrue(done.contains("DONE: " + SHARDS + " shards go on"), done);
+        assertTrue(done.contains("DONE: " + SHARDS + " shards were recovered"), done);
 
         last.launch();
         last.awaitReady();
@@ -123,14 +123,14 @@ final class RecoveryIT {
 
         first.launch();
         assertEquals(1, first.process().awaitExit());
-        first.awaitOutput("is a backup, and the other nodes have gone on since");
+        first.awaitOutput("is a backup, and the other nodes have newer data");
         HarnessException few =
                 assertThrows(
                         HarnessException.class,
                         () -> first.command("--recover-alone", "node-2", "--yes"));
-        assertTrue(few.getMessage().contains("has a majority of its copies"), few.getMessage());
+        assertTrue(few.getMessage().contains("still has a quorum"), few.getMessage());
         String done = first.command("--recover-alone", "node-2,node-3", "--yes");
-        assertTrue(done.contains("DONE: " + SHARDS + " shards go on"), done);
+        assertTrue(done.contains("DONE: " + SHARDS + " shards were recovered"), done);
         cluster.start();
         for (ClusterNode node : cluster.nodes()) {
             assertEquals(retained, readAt(node));

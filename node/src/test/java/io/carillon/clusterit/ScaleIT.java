@@ -76,7 +76,7 @@ final class ScaleIT {
                 ClusterNode left = added.getFirst();
                 left.launch();
                 assertEquals(1, left.process().awaitExit());
-                left.awaitOutput("this node has left its cluster for good");
+                left.awaitOutput("this node has been decommissioned");
             } catch (Throwable e) {
                 System.err.println(cluster.outputs());
                 throw e;

@@ -58,7 +58,7 @@ final class MemoryBudgetTest {
         EffectiveConfig config = read(small, "mqtt.maxPacketSize=64MiB");
         assertEquals(small.packetBytesMax(), (long) config.config().get(MqttKeys.MAX_PACKET_SIZE));
         String warnings = config.config().warnings().toString();
-        assertTrue(warnings.contains("the most for which this node has memory"), warnings);
+        assertTrue(warnings.contains("the maximum that this node's memory allows"), warnings);
         assertEquals(List.of(), read(small).config().warnings());
     }
 

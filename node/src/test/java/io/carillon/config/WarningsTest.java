@@ -58,7 +58,7 @@ final class WarningsTest {
     @ParameterizedTest
     @CsvSource({
         "'', ''",
-        "listeners.tcp.bind=0.0.0.0:1883, no listener is for WebSocket",
+        "listeners.tcp.bind=0.0.0.0:1883, no WebSocket listener",
         "listeners.websocket.bind=0.0.0.0:8083, ''"
     })
     void aNoteTellsThatWebSocketIsGone(String set, String words) throws ConfigException {

@@ -28,12 +28,12 @@ class LoneRecoveryTest {
 
     @Test
     void aNodeOnItsOwnHasNoOthers() {
-        assertTrue(refusal("n2", "cluster.enabled=false").contains("has no others"));
+        assertTrue(refusal("n2", "cluster.enabled=false").contains("has nothing to recover"));
     }
 
     @Test
     void theOnesThatAreGoneAreNodesAndNotThisOne() {
-        assertEquals("node n1 is this one: run the command on a node that is left", refusal("n1"));
+        assertEquals("node n1 is this one: run the command on a surviving node", refusal("n1"));
         assertEquals("--recover-alone: invalid node name: ''", refusal("n2,"));
     }
 

@@ -303,7 +303,7 @@ class RowsTest {
 
     private static void assertDamaged(Function<byte[], Object> decoder, byte[] row) {
         StorageException refused = assertThrows(StorageException.class, () -> decoder.apply(row));
-        assertTrue(refused.getMessage().contains("damaged"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("corrupt"), refused.getMessage());
     }
 
     /** A row that is cut off is named as damaged, whatever its kind. */
@@ -327,7 +327,7 @@ class RowsTest {
                 byte[] cut = Arrays.copyOf(rows[i], length);
                 StorageException refused =
                         assertThrows(StorageException.class, () -> decoder.apply(cut));
-                assertTrue(refused.getMessage().contains("damaged"), refused.getMessage());
+                assertTrue(refused.getMessage().contains("corrupt"), refused.getMessage());
             }
         }
     }

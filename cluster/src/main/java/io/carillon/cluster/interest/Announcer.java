@@ -239,14 +239,17 @@ public final class Announcer {
         }
         switch (source) {
             case InterestSource.OfShard _ -> {
-                LOG.info("{} has another speaker, in {}", sourceEpoch(), later);
+                LOG.info("{} has a newer announcer: {}", sourceEpoch(), later);
                 superseded = true;
                 followers.values().forEach(Follower::end);
             }
             case InterestSource.OfNode _ -> {
                 flush();
                 epoch = new Epoch(later.generation() + 1, later.term());
-                LOG.warn("peers knew {} under a later start; goes on as {}", source, sourceEpoch());
+                LOG.warn(
+                        "peers knew {} under a later incarnation; continuing as {}",
+                        source,
+                        sourceEpoch());
                 followers.values().forEach(each -> each.restart(version));
                 rewritePages(); // they bear the source epoch
             }

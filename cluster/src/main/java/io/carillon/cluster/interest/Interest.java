@@ -151,7 +151,7 @@ public final class Interest implements AutoCloseable {
             receive(from, MessageCodec.decode(message));
         } catch (MalformedMessage e) {
             counters.refusedMessages++;
-            LOG.warn("a message of {} about wanted strings is refused: {}", from, e.getMessage());
+            LOG.warn("rejected a route update from {}: {}", from, e.getMessage());
         }
     }
 
@@ -299,7 +299,8 @@ public final class Interest implements AutoCloseable {
     /** Whether the peer may speak for the owner, as far as this node's own part goes. */
     private boolean isToBeHeard(NodeId from, SourceEpoch sourceEpoch) {
         if (sourceEpoch.source() instanceof InterestSource.OfNode of && !of.node().equals(from)) {
-            throw new MalformedMessage(from + " can't speak for " + sourceEpoch.source());
+            throw new MalformedMessage(
+                    from + " cannot announce routes for " + sourceEpoch.source());
         }
         Announcer own = localSources.of(sourceEpoch.source());
         if (own == null || !own.hasBegun()) {
@@ -307,7 +308,7 @@ public final class Interest implements AutoCloseable {
         }
         int order = sourceEpoch.epoch().compareTo(own.sourceEpoch().epoch());
         if (order == 0) {
-            throw new MalformedMessage("this node speaks for " + sourceEpoch + " itself");
+            throw new MalformedMessage("this node announces " + sourceEpoch + " itself");
         }
         if (order < 0) {
             remoteSources.refer(from, own.sourceEpoch());

@@ -48,7 +48,7 @@ final class LocalSources {
     Announcer speakFor(InterestSource source, Epoch epoch) {
         if (announcers.containsKey(source)) {
             throw new IllegalStateException(
-                    "this node speaks for " + source + " already; it has to resign first");
+                    "this node already announces " + source + "; it has to resign first");
         }
         Announcer announcer = new Announcer(here, this, source, epoch);
         announcers.put(source, announcer);

@@ -163,7 +163,7 @@ final class MessageCodec {
     private static FieldReader reader(byte[] bytes) {
         return new FieldReader(
                 bytes,
-                () -> new MalformedMessage("it ends too early, or a number is out of range"));
+                () -> new MalformedMessage("truncated message, or a number is out of range"));
     }
 
     private static void requireEnd(FieldReader in) {

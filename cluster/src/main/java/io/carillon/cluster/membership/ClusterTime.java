@@ -106,12 +106,12 @@ public final class ClusterTime implements InstantSource, OwnPart, Follower {
         isWrong = Math.abs(aheadMillis) >= WRONG_MILLIS;
         if (isWrong && !was) {
             LOG.warn(
-                    "this machine's clock is {} s {} those of most nodes: sessions and messages end"
-                            + " by theirs; see that NTP runs here",
+                    "this machine's clock is {} s {} cluster time, which session and message expiry use; check"
+                            + " NTP on this host",
                     Math.abs(aheadMillis) / 1_000.0,
                     aheadMillis > 0 ? "ahead of" : "behind");
         } else if (was && !isWrong) {
-            LOG.info("this machine's clock agrees with those of most nodes");
+            LOG.info("this machine's clock agrees with cluster time again");
         }
     }
 

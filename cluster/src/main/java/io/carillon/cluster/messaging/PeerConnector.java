@@ -89,8 +89,7 @@ public final class PeerConnector implements MembersListener {
         } else if (!search.toldUnknown) {
             search.toldUnknown = true;
             LOG.warn(
-                    "node {} says it is at {}, and there is no such host yet: it is looked up again"
-                            + " every {} s",
+                    "node {} advertises {}, which cannot be resolved yet; retrying every {} s",
                     peer.node(),
                     peer.address(),
                     LOOKUP_MILLIS / 1_000);

@@ -114,7 +114,7 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
     /** What a node that is gone did not take: whoever sent it hears that the node is gone. */
     @Override
     public void returned(NodeId peer, List<ReliableMessage> messages) {
-        LOG.debug("{} messages for {} are not taken", messages.size(), peer);
+        LOG.debug("{} messages for {} were rejected by the link", messages.size(), peer);
     }
 
     @Override
@@ -146,7 +146,8 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
             try {
                 take(batch.from(), batch.incarnation(), isMember, message);
             } catch (RuntimeException e) {
-                LOG.error("a message of node {} is lost on a fault", batch.from(), e);
+                LOG.error(
+                        "dropped a message from node {} after an internal error", batch.from(), e);
             }
         }
         batch.done();
@@ -157,7 +158,10 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
             case Message.Told(byte kind, ByteBuffer body) -> {
                 StartTaker taker = kind >= 0 && kind < takers.length ? takers[kind] : null;
                 if (taker == null) {
-                    LOG.warn("a message of kind {} of node {} is of a later release", kind, from);
+                    LOG.warn(
+                            "ignoring a message of kind {} from node {}, which runs a later release",
+                            kind,
+                            from);
                 } else if (isMember || !ofMembers[kind]) {
                     taker.accept(from, start, body);
                 }
@@ -166,7 +170,7 @@ public final class PeerMessageDispatcher implements PeerHandler, PeerListener {
                 byte kind = asked.kind();
                 Answerer answers = kind >= 0 && kind < answerers.length ? answerers[kind] : null;
                 if (answers == null) {
-                    asked.refuse("this release does not know questions of that kind");
+                    asked.refuse("this release does not support that request");
                 } else {
                     answers.accept(from, asked);
                 }

@@ -78,7 +78,7 @@ public final class PeerSender implements PeerStreams, RaftTransport {
         PeerLink link = link(to);
         return link == null
                 ? CompletableFuture.failedFuture(
-                        new IllegalStateException("node " + to + " is not there"))
+                        new IllegalStateException("node " + to + " is not connected"))
                 : link.call(kind, question, timeoutMillis);
     }
 

@@ -67,7 +67,10 @@ public final class ReplicaEvents implements LeaderListener {
 
     @Override
     public void unassigned(ShardId shard, GroupConfiguration generation) {
-        LOG.info("{} has no replica here any more: it belongs to {}", shard, generation.voters());
+        LOG.info(
+                "{}: removed the local replica; its replicas are now on {}",
+                shard,
+                generation.voters());
     }
 
     private void tell(Consumer<LeadershipAnnouncer> news) {

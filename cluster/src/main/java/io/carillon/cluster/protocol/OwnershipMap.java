@@ -114,7 +114,10 @@ public final class OwnershipMap implements OwnershipView, OwnPart, Follower {
             try {
                 heard(OwnershipBytes.decode(value));
             } catch (IllegalArgumentException e) {
-                LOG.warn("what node {} says of a shard is left out: {}", owner, e.getMessage());
+                LOG.warn(
+                        "ignoring an unreadable shard ownership record from node {}: {}",
+                        owner,
+                        e.getMessage());
             }
         }
     }

@@ -119,7 +119,7 @@ public record RequestFiles(Path dir) {
                                 + (i + 1)
                                 + ": "
                                 + e.getMessage()
-                                + "; one name of a node a line",
+                                + "; write one node name per line",
                         e);
             }
         }
@@ -133,7 +133,7 @@ public record RequestFiles(Path dir) {
     private List<String> lines() throws IOException {
         try {
             if (Files.size(goneFile()) > GONE_BYTES_MAX) {
-                throw new IOException(goneFile() + " is longer than a list of nodes can be");
+                throw new IOException(goneFile() + " is too large for a list of nodes");
             }
             return TextFile.read(goneFile()).lines().toList();
         } catch (CharacterCodingException e) {

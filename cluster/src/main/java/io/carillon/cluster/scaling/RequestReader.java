@@ -53,7 +53,7 @@ public final class RequestReader implements OperatorRequests {
             String now = e.toString();
             if (!now.equals(problem)) {
                 problem = now;
-                LOG.error("what is asked for here is not known: {}", now);
+                LOG.error("cannot read this node's scaling requests: {}", now);
             }
         } finally {
             reading.set(false);

@@ -169,11 +169,11 @@ public final class Scaling {
     private static void log(NodeId node, ScalingNotice notice) {
         Set<NodeId> gone = notice.asked().gone();
         LOG.info(
-                "node {} {}{}; gone for good are {}",
+                "node {} {}{}; nodes declared permanently lost: {}",
                 node,
-                notice.asked().leaves() ? "gives up its replicas and leaves" : "stays",
-                notice.drained() ? ", and leads nothing for a while" : "",
-                gone.isEmpty() ? "none, as it says" : gone);
+                notice.asked().leaves() ? "is being decommissioned" : "stays",
+                notice.drained() ? ", and is drained" : "",
+                gone.isEmpty() ? "none" : gone);
     }
 
     /** The nodes that the cluster counts, in reach or not. Any thread. */
@@ -244,7 +244,7 @@ public final class Scaling {
         for (Ownership shard : around.leaders().all()) {
             boolean assigned = shard.voters().contains(self);
             if (!assigned && shard.isHeldBy(self())) {
-                return shard.shard() + " was on a former disk of this node, and is to be filled";
+                return shard.shard() + " was on a former disk of this node and must be rebuilt";
             }
             if (assigned && !shard.isLedBy(self()) && !shard.inSync().contains(self())) {
                 return "this node's replica of " + shard.shard() + " is not in sync yet";
@@ -253,7 +253,7 @@ public final class Scaling {
                 return shard.shard()
                         + " is only on "
                         + shard.voters().getFirst().node()
-                        + ", and is to get more replicas";
+                        + " and is waiting for more replicas";
             }
         }
         return null;
@@ -318,7 +318,7 @@ public final class Scaling {
         Members members = around.members();
         int size = Headcount.of(members.configured(), known, departed);
         if (size < members.size() && size == present.size() && isEachLed()) {
-            LOG.info("{} have left the cluster for good", departed);
+            LOG.info("{} have left the cluster permanently", departed);
             members.resize(size);
         }
     }
@@ -353,8 +353,7 @@ public final class Scaling {
         Set<NodeId> now = scalingState.mistaken(present());
         if (!now.equals(mistaken) && !now.isEmpty()) {
             LOG.warn(
-                    "{} are there, and somebody says that they are gone for good: that is not"
-                            + " believed, and taken back",
+                    "{} were declared permanently lost but are reachable; cancelling their removal",
                     now);
         }
         mistaken = now;

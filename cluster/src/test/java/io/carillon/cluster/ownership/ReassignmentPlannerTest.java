@@ -129,7 +129,7 @@ class ReassignmentPlannerTest {
         ReassignmentPlan plan = plan();
         assertEquals(List.of(), plan.begin());
         assertEquals(2, plan.blocked().size());
-        assertTrue(plan.blocked().get(new ShardId(0)).contains("majority"));
+        assertTrue(plan.blocked().get(new ShardId(0)).contains("no quorum"));
     }
 
     @Test

@@ -106,6 +106,6 @@ final class CarillonIT {
         assertNotNull(log, "the appender of logback-test.xml");
         List<String> lines =
                 List.copyOf(log.list).stream().map(ILoggingEvent::getFormattedMessage).toList();
-        assertTrue(lines.contains("3 event loops by nio"), lines::toString);
+        assertTrue(lines.contains("3 event loops using nio"), lines::toString);
     }
 }

@@ -98,7 +98,7 @@ final class FilterTemplate {
     private static void check(String filter) {
         if (TopicFilter.of(filter).isShared()) {
             throw new InvalidTopic(
-                    "rules are about topics: write the filter without $share/GROUP/: " + filter);
+                    "rules apply to topics: write the filter without $share/GROUP/: " + filter);
         }
     }
 

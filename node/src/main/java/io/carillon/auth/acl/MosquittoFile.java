@@ -61,7 +61,7 @@ final class MosquittoFile {
         switch (words[0]) {
             case "user" -> {
                 if (rest.isEmpty()) {
-                    faults.add(number, "whose rules follow? Write: user NAME");
+                    faults.add(number, "the user name is missing; write: user NAME");
                 } else {
                     who = ClientSelector.user(rest);
                 }
@@ -72,14 +72,17 @@ final class MosquittoFile {
                             number,
                             "a line begins with user, topic or pattern, not with '"
                                     + words[0]
-                                    + "'; if the file is in YAML, have its name end in .yaml");
+                                    + "'; the name of a YAML file must end in .yaml");
         }
     }
 
     private void rule(int number, String kind, String rest) {
         if (rest.isEmpty()) {
             faults.add(
-                    number, "which topics? Write: " + kind + " [read|write|readwrite|deny] FILTER");
+                    number,
+                    "the topic filter is missing; write: "
+                            + kind
+                            + " [read|write|readwrite|deny] FILTER");
             return;
         }
         // What stands alone is a filter; a filter may hold spaces behind the access.
@@ -94,7 +97,7 @@ final class MosquittoFile {
                     number,
                     "access is read, write, readwrite or deny, not '"
                             + access
-                            + "'; before a topic with spaces it can't be left out");
+                            + "'; it is required before a topic with spaces");
             return;
         }
         boolean pattern = kind.equals("pattern");

@@ -23,7 +23,7 @@ record YamlFields(Fields all, AclProblems faults) {
                                         value.line(),
                                         "unknown key '"
                                                 + name
-                                                + "'; here are "
+                                                + "'; use one of "
                                                 + String.join(", ", names));
                             }
                         });
@@ -40,7 +40,7 @@ record YamlFields(Fields all, AclProblems faults) {
         if (value instanceof Items(int line, List<Yaml> items)) {
             items.forEach(item -> text(name, item, texts));
             if (items.isEmpty()) {
-                faults.add(line, "'" + name + "' has an empty list; name one, or leave it out");
+                faults.add(line, "'" + name + "' has an empty list; add an item or remove the key");
             }
         } else if (value != null) {
             text(name, value, texts);

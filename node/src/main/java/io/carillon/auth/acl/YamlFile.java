@@ -44,7 +44,7 @@ final class YamlFile {
 
     private void document(Yaml document) {
         if (!(document instanceof Fields all)) {
-            faults.add(document.line(), "expected 'rules:', and perhaps 'groups:' before it");
+            faults.add(document.line(), "expected 'rules:', optionally preceded by 'groups:'");
             return;
         }
         YamlFields fields = new YamlFields(all, faults);

@@ -73,20 +73,22 @@ final class YamlParts {
         events.next(); // the stream begins
         Event first = events.next();
         if (first.getEventId() == Event.ID.StreamEnd) {
-            throw new Unwanted(first, "there is nothing in it; 'rules:' is needed");
+            throw new Unwanted(first, "the file is empty; 'rules:' is needed");
         }
         Yaml document = value(events.next(), 0);
         events.next(); // the document ends
         Event next = events.next();
         if (next.getEventId() != Event.ID.StreamEnd) {
-            throw new Unwanted(next, "a second document begins; one file holds one");
+            throw new Unwanted(
+                    next, "a second document begins here; only one YAML document is allowed");
         }
         return document;
     }
 
     private Yaml value(Event event, int depth) {
         if (depth > DEPTH_MAX) {
-            throw new Unwanted(event, "this is too deep: a rule has names and lists of names");
+            throw new Unwanted(
+                    event, "nested too deeply: a rule contains only names and lists of names");
         }
         return switch (event.getEventId()) {
             case Scalar -> new Text(line(event), text((ScalarEvent) event));
@@ -120,7 +122,7 @@ final class YamlParts {
                 throw new Unwanted(event, "a key must be plain text");
             }
             if (fields.put(key.getValue(), value(events.next(), depth + 1)) != null) {
-                throw new Unwanted(event, "'" + key.getValue() + "' is there a second time");
+                throw new Unwanted(event, "duplicate key '" + key.getValue() + "'");
             }
             event = events.next();
         }

@@ -35,7 +35,9 @@ final class YamlRule {
             faults.add(rule.line(), "a rule has either 'allow:' or 'deny:'");
         }
         if (!fields.has("topics")) {
-            faults.add(rule.line(), "which topics? Add 'topics:' with a filter or a list of them");
+            faults.add(
+                    rule.line(),
+                    "topics are missing; add 'topics:' with a filter or a list of filters");
         }
         String what = fields.choice(allows ? "allow" : "deny", "all", "publish", "subscribe");
         boolean publish = !what.equals("subscribe");
@@ -43,7 +45,7 @@ final class YamlRule {
             faults.add(rule.line(), "maxQos and retain limit what is allowed; 'deny:' denies all");
         }
         if (!publish && fields.has("retain")) {
-            faults.add(rule.line(), "'retain' is about publishing; leave it out here");
+            faults.add(rule.line(), "'retain' applies only to publishing; remove it");
         }
         ClientSelector who = fields.selector();
         QoS maximumQos = QoS.of(Integer.parseInt(fields.choice("maxQos", "2", "1", "0")));

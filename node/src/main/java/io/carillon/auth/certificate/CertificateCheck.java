@@ -61,7 +61,7 @@ public record CertificateCheck(CertificateConfig config) implements CredentialCh
                                         .name()
                                         .toLowerCase(Locale.ROOT)
                                         .replace('_', '-')
-                                + " to name the user by (auth.certificate.userName)")
+                                + " to use as the user name (auth.certificate.userName)")
                 : new AuthResult.Accepted(Identity.of(names.getFirst(), login));
     }
 }

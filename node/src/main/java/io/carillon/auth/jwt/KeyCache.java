@@ -117,11 +117,11 @@ final class KeyCache {
             keys = TrustedKeys.NONE;
         }
         LOG.error(
-                "no keys came from {}, {}: {}",
+                "cannot load JWT keys from {}, {}: {}",
                 name,
                 keys.entries().isEmpty()
-                        ? "so nobody can log in with a token"
-                        : "the old ones stay in force for a day at most",
+                        ? "so token authentication is unavailable"
+                        : "keeping the previous keys for up to a day",
                 failure == null ? "nothing" : AuthException.describe(failure));
         return keys;
     }

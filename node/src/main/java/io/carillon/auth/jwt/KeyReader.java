@@ -71,8 +71,7 @@ final class KeyReader {
         }
         if (keys.isEmpty() && failure != null) {
             throw new AuthException(
-                    source + " holds no key that can be understood: " + failure.getMessage(),
-                    failure);
+                    source + " contains no supported key: " + failure.getMessage(), failure);
         }
         return TrustedKeys.of(keys, source);
     }
@@ -152,7 +151,7 @@ final class KeyReader {
                         throw new AuthException(source + " holds a key that is neither RSA nor EC");
             };
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new AuthException(source + " holds a damaged key: " + e.getMessage(), e);
+            throw new AuthException(source + " contains a corrupt key: " + e.getMessage(), e);
         }
     }
 

@@ -117,10 +117,10 @@ public final class TokenCheck implements CredentialCheck, Reloadable, AutoClosea
             answer.accept(
                     Optional.of(
                             throttled
-                                    ? failures.heldOff("too many wrong tokens from its address")
+                                    ? failures.heldOff("too many invalid tokens from its address")
                                     : new AuthResult.Refused(
                                             ReasonCode.SERVER_BUSY,
-                                            "too many tokens wait to be checked")));
+                                            "too many tokens are awaiting verification")));
         }
     }
 

@@ -59,7 +59,8 @@ record Argon2Hash(int memoryKib, int passes, int lanes, byte[] salt, byte[] hash
         int memory = Fields.cost("m", parts.group(1), 8 * lanes, 1 << 30);
         if (memory > MEMORY_KIB_MAX) {
             throw new PasswordFileException(
-                    "a check of the hash takes %,d MiB of memory, which may be %,d here: give the broker a larger heap, or the user its password anew (carillonctl user password)"
+                    ("verifying the hash needs %,d MiB of memory, but the limit is %,d: increase the broker's"
+                                    + " heap, or reset the password (carillonctl user password)")
                             .formatted(memory >> 10, MEMORY_KIB_MAX >> 10));
         }
         int passes = Fields.cost("t", parts.group(2), 1, WORK_KIB_MAX / memory);

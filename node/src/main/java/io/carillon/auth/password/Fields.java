@@ -15,7 +15,7 @@ final class Fields {
     static Matcher match(Pattern pattern, String text, String form) throws PasswordFileException {
         Matcher matcher = pattern.matcher(text);
         if (!matcher.matches()) {
-            throw new PasswordFileException("a damaged hash: it is to be " + form);
+            throw new PasswordFileException("malformed hash: expected " + form);
         }
         return matcher;
     }
@@ -26,7 +26,7 @@ final class Fields {
         long number = text.length() > 10 ? Long.MAX_VALUE : Long.parseLong(text);
         if (number < min || number > max) {
             throw new PasswordFileException(
-                    "%s of the hash is %s, and may be %,d to %,d: one log-in is not to take all of the CPU or memory"
+                    "%s of the hash is %s, but must be %,d to %,d to limit the CPU and memory cost of a login"
                             .formatted(what, text, min, max));
         }
         return (int) number;
@@ -38,11 +38,11 @@ final class Fields {
         try {
             bytes = Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException e) {
-            throw new PasswordFileException("a damaged hash: not base64");
+            throw new PasswordFileException("malformed hash: not base64");
         }
         if (bytes.length < min || bytes.length > max) {
             throw new PasswordFileException(
-                    "a damaged hash: a part has %d bytes, and is to have %d to %d"
+                    "malformed hash: a part has %d bytes, expected %d to %d"
                             .formatted(bytes.length, min, max));
         }
         return bytes;

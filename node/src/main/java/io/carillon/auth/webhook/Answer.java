@@ -43,7 +43,7 @@ record Answer(Result result, @Nullable String userName, Grant grant) {
                             claims.has("subscribe") ? claims.filters("subscribe") : null,
                             claims.instant("expiresAt")));
         } catch (ParseException e) {
-            throw new AuthException("the answer is no JSON object: " + e.getMessage(), e);
+            throw new AuthException("the response is not a JSON object: " + e.getMessage(), e);
         }
     }
 
@@ -69,10 +69,10 @@ record Answer(Result result, @Nullable String userName, Grant grant) {
                 String user = userName != null ? userName : login.userName();
                 yield Optional.of(
                         user == null
-                                ? refused("auth.http allows it and says no user name")
+                                ? refused("auth.http allowed the client but returned no user name")
                                 : new AuthResult.Accepted(Identity.of(user, login, grant)));
             }
-            case DENY -> Optional.of(refused("auth.http denies it"));
+            case DENY -> Optional.of(refused("denied by auth.http"));
             case IGNORE -> Optional.empty();
         };
     }

@@ -82,7 +82,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
                     Optional.of(
                             new AuthResult.Refused(
                                     ReasonCode.BAD_USER_NAME_OR_PASSWORD,
-                                    "its password is not UTF-8, as auth.http needs it")));
+                                    "its password is not UTF-8, which auth.http requires")));
             return;
         }
         String hash = question.hash();
@@ -107,7 +107,7 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
                                                     verdict(login, attempt, hash, text, failure));
                                         },
                                         Thread::startVirtualThread),
-                () -> answer.accept(silence("too many clients wait")));
+                () -> answer.accept(silence("too many pending requests")));
     }
 
     private static LoginAttempt attempt(Login login) {
@@ -139,13 +139,13 @@ public final class WebhookCheck implements CredentialCheck, Reloadable, AutoClos
     }
 
     private Optional<AuthResult.Final> silence(String cause) {
-        LOG.warn("{} gave no answer: {}", service, cause);
+        LOG.warn("no response from {}: {}", service, cause);
         return switch (config.silence()) {
             // Not its credentials' fault: it may come back with them.
             case DENY ->
                     Optional.of(
                             new AuthResult.Refused(
-                                    ReasonCode.SERVER_UNAVAILABLE, "auth.http gave no answer"));
+                                    ReasonCode.SERVER_UNAVAILABLE, "auth.http is unavailable"));
             case NEXT -> Optional.empty();
         };
     }

@@ -104,13 +104,13 @@ public final class SubscribeFlow {
         if (filter.isShared() && !broker.limits().sharedSubscriptions()) {
             return unsupported(
                     ReasonCode.SHARED_SUBSCRIPTIONS_NOT_SUPPORTED,
-                    "shared subscriptions are switched off (mqtt.sharedSubscriptions)");
+                    "shared subscriptions are disabled (mqtt.sharedSubscriptions)");
         }
         if (filter.hasWildcard() && !broker.limits().wildcardSubscriptions()) {
             // [MQTT3-3.8.3-2]
             return unsupported(
                     ReasonCode.WILDCARD_SUBSCRIPTIONS_NOT_SUPPORTED,
-                    "wildcards are switched off (mqtt.wildcardSubscriptions)");
+                    "wildcards are disabled (mqtt.wildcardSubscriptions)");
         }
         // Asking for more than the highest QoS is no error [MQTT-3.2.2-10].
         QoS qos = allowed(filter, options.maximumQos().min(broker.limits().maximumQos()));
@@ -187,9 +187,8 @@ public final class SubscribeFlow {
     static void answered(ClientConnection connection, Suback answer) {
         if (answer.reasons().contains(ReasonCode.QUOTA_EXCEEDED)) {
             LOG.info(
-                    "client {} at {} has as many subscriptions as it may"
-                            + " (mqtt.maxSubscriptionsPerClient; if its session is durable also"
-                            + " mqtt.sessions.maxBytes and maxBytesPerUser)",
+                    "client {} at {} has reached its subscription limit (mqtt.maxSubscriptionsPerClient; for a"
+                            + " durable session also mqtt.sessions.maxBytes and maxBytesPerUser)",
                     connection.clientId(),
                     connection.address());
         }

@@ -123,16 +123,16 @@ final class ClusterControl implements ClusterAdmin {
         ShardId id = new ShardId(shard);
         Ownership known = core.leaders().of(id);
         if (known == null || !known.isLedBy(core.self())) {
-            throw refused("shard " + shard + " is not led by this node any more; ask again");
+            throw refused("this node no longer leads shard " + shard + "; try again");
         }
         NodeId next = find(known.inSync(), to);
         if (next == null) {
             throw refused(
                     "node "
                             + to
-                            + " has no replica of shard "
+                            + " has no in-sync replica of shard "
                             + shard
-                            + " that is in sync; these nodes have: "
+                            + "; in-sync replicas are on: "
                             + known.inSync().stream().sorted().toList());
         }
         await(log.transfer(id, next));
@@ -149,19 +149,17 @@ final class ClusterControl implements ClusterAdmin {
         Scaling scaling = core.scaling();
         if (members == null || scaling == null || !members.hasMajority()) {
             throw refused(
-                    "this node does not reach a majority of the cluster, so it can't tell who is"
-                            + " gone; ask one that does");
+                    "this node has no quorum, so it cannot determine which nodes are lost; call a node that has quorum");
         }
         NodeId node = find(scaling.counted(), name);
         if (node == null) {
-            throw new Refused(Code.NOT_FOUND, "the cluster counts no node " + name);
+            throw new Refused(Code.NOT_FOUND, "the cluster has no member " + name);
         }
         if (members.present().stream().anyMatch(peer -> peer.node().equals(node))) {
             throw refused(
                     "node "
                             + name
-                            + " is there; stop it first, or retire it, so that it hands on what it"
-                            + " has");
+                            + " is still running; stop it first, or retire it to move its replicas");
         }
         write(() -> requests.addGone(Set.of(node)));
     }
@@ -179,7 +177,7 @@ final class ClusterControl implements ClusterAdmin {
         try {
             request.run();
         } catch (IOException e) {
-            throw new Refused(Code.INTERNAL, "the request can't be written down: " + e);
+            throw new Refused(Code.INTERNAL, "cannot persist the request: " + e);
         }
         Scaling scaling = core.scaling();
         if (scaling != null) {
@@ -200,10 +198,12 @@ final class ClusterControl implements ClusterAdmin {
         } catch (TimeoutException e) {
             throw new Refused(
                     Code.DEADLINE_EXCEEDED,
-                    "the node has not done it within " + WAIT_SECONDS_MAX + " s; look again");
+                    "the operation did not complete within "
+                            + WAIT_SECONDS_MAX
+                            + " s; check carillonctl cluster status");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(Code.CANCELLED, "the call was ended");
+            throw new Refused(Code.CANCELLED, "the call was cancelled");
         }
     }
 

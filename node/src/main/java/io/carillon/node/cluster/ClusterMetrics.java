@@ -111,7 +111,7 @@ public final class ClusterMetrics {
     private static DurationTable roundTrips(Supplier<Map<String, LinkStats>> source) {
         return new DurationTable(
                 "peer.round.trip.seconds",
-                "How long a heartbeat takes to the peer and back",
+                "Heartbeat round-trip time to the peer",
                 "peer",
                 () -> {
                     Map<String, List<Durations>> rows = new TreeMap<>();
@@ -126,7 +126,7 @@ public final class ClusterMetrics {
                 .with(
                         GAUGE,
                         "peer.up",
-                        "1 while messages reach the peer",
+                        "1 while the link to the peer is up",
                         each -> each.up() ? 1 : 0)
                 .with(
                         COUNTER,
@@ -166,20 +166,20 @@ public final class ClusterMetrics {
                         "peer.queue.bytes",
                         "kind",
                         "kept",
-                        "Bytes that wait for the peer: kept until it has them, or not sent yet",
+                        "Bytes queued for the peer: unsent or unacknowledged",
                         LinkStats::keptBytes)
                 .with(
                         GAUGE,
                         "peer.queue.bytes",
                         "kind",
                         "lossy",
-                        "Bytes that wait for the peer: kept until it has them, or not sent yet",
+                        "Bytes queued for the peer: unsent or unacknowledged",
                         LinkStats::waitingBytes)
                 .with(COUNTER, "peer.connects", "Times the link came up", LinkStats::connects)
                 .with(
                         COUNTER,
                         "peer.resent",
-                        "Messages sent again after the link came up again",
+                        "Messages retransmitted after a reconnect",
                         LinkStats::resent)
                 .with(
                         COUNTER,
@@ -189,18 +189,17 @@ public final class ClusterMetrics {
                 .with(
                         COUNTER,
                         "peer.refused",
-                        "Messages refused as too much waits for the peer",
+                        "Messages rejected because the peer's send queue was full",
                         LinkStats::refusedKept)
                 .with(
                         COUNTER,
                         "peer.oversized",
-                        "Messages put aside as the peer, of an earlier release, takes none so"
-                                + " large",
+                        "Messages not sent because they exceed the size limit of a peer on an earlier release",
                         LinkStats::tooLarge)
                 .with(
                         COUNTER,
                         "peer.calls.failed",
-                        "Questions that the peer did not answer",
+                        "Requests to the peer that got no response",
                         LinkStats::callsFailed);
     }
 
@@ -214,33 +213,37 @@ public final class ClusterMetrics {
                 .with(
                         GAUGE,
                         "shard.generation",
-                        "Grows with other voters",
+                        "Generation of the shard's replica set; increases with each reassignment",
                         ReplicaStats::generation)
-                .with(GAUGE, "shard.term", "Grows with each election", ReplicaStats::term)
+                .with(
+                        GAUGE,
+                        "shard.term",
+                        "The shard's Raft term; increases with each election",
+                        ReplicaStats::term)
                 .with(
                         GAUGE,
                         "shard.log.entries",
-                        "Entries that the log of the shard has here",
+                        "Entries in the shard's log on this node",
                         each -> each.lastIndex() + 1 - each.firstIndex())
                 .with(
                         GAUGE,
                         "shard.commit.lag.entries",
-                        "Entries not known to be on a majority of disks",
+                        "Log entries not yet confirmed by a quorum",
                         each -> Math.max(0, each.lastIndex() - each.commitIndex()))
                 .with(
                         GAUGE,
                         "shard.apply.lag.entries",
-                        "Committed entries that are not in this node's state",
+                        "Replication lag: committed entries not yet applied on this node",
                         each -> Math.max(0, each.commitIndex() - each.appliedIndex()))
                 .with(
                         GAUGE,
                         "shard.filling",
-                        "1 while the replica is filled by the leader",
+                        "1 while the replica is being rebuilt from the leader's snapshot",
                         each -> each.filling() ? 1 : 0)
                 .with(
                         COUNTER,
                         "shard.comparisons",
-                        "Times all copies of the shard were compared and were the same",
+                        "Consistency checks in which all replicas of the shard matched",
                         ReplicaStats::comparisons);
     }
 

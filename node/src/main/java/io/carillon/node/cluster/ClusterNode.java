@@ -178,9 +178,9 @@ public final class ClusterNode implements Deployment {
             throw new StartException(
                     "node.dataDir "
                             + config.dataDir()
-                            + " is a backup, and the other nodes have gone on since. Start with an"
-                            + " empty directory: they fill it. Only if they are gone for good, run"
-                            + " --recover-alone with their names first");
+                            + " is a backup, and the other nodes have newer data. Start with an empty directory to rebuild"
+                            + " this node's replicas. Only if they are permanently lost, run --recover-alone with their"
+                            + " names first");
         }
     }
 
@@ -378,14 +378,14 @@ public final class ClusterNode implements Deployment {
                             .thenCompose(Function.identity())
                             .get(STEP_SECONDS_MAX, TimeUnit.SECONDS);
             LOG.info(
-                    "{} shards were handed over in {} ms{}",
+                    "transferred the leadership of {} shards in {} ms{}",
                     done.moved().size(),
                     done.millis(),
                     done.isComplete() ? "" : "; left: " + done.left());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.info("nothing was handed over: {}", e.toString());
+            LOG.info("leadership transfer failed: {}", e.toString());
         }
     }
 
@@ -410,7 +410,9 @@ public final class ClusterNode implements Deployment {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.info("others don't know that this node publishes no more: {}", e.toString());
+            LOG.info(
+                    "could not notify other nodes that this node has stopped publishing: {}",
+                    e.toString());
         }
     }
 

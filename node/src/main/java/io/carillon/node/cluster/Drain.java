@@ -36,7 +36,7 @@ final class Drain {
 
     static CompletableFuture<DrainReport> notFounded() {
         return CompletableFuture.failedFuture(
-                new IllegalStateException("the cluster is not founded yet"));
+                new IllegalStateException("the cluster is not bootstrapped yet"));
     }
 
     /** See {@link ClusterCore#drain}. */
@@ -56,8 +56,7 @@ final class Drain {
         fit.remove(settings.self());
         if (fit.isEmpty()) {
             throw new IllegalStateException(
-                    "no other node could take over: none is there that is neither drained nor"
-                            + " leaving");
+                    "no other node could take over: all others are down, drained or retiring");
         }
         scaling.drained(true);
         readiness.drain(perSecond, settings.shutdownDelayMillis());

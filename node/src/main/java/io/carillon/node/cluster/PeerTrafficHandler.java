@@ -59,10 +59,10 @@ record PeerTrafficHandler(
                 case PeerMessage.AllStored stored -> dispatcher.received(stored);
                 case SessionMessage session -> sessions.received(from, session);
                 case PeerMessage.AskRetained _, PeerMessage.RetainedRows _ ->
-                        LOG.warn("node {} tells what is to be asked", from);
+                        LOG.warn("node {} sent a request as a one-way message", from);
             }
         } catch (UnreadableMessage e) {
-            LOG.error("a message of node {} is lost: {}", from, e.getMessage());
+            LOG.error("dropped a message from node {}: {}", from, e.getMessage());
         }
     }
 
@@ -76,7 +76,7 @@ record PeerTrafficHandler(
                         new PeerMessage.Stored(publishing.receipt(), refused, List.of()));
             }
         } catch (UnreadableMessage e) {
-            LOG.error("a message for node {} is lost: {}", to, e.getMessage());
+            LOG.error("dropped a message for node {}: {}", to, e.getMessage());
         }
     }
 
@@ -86,7 +86,7 @@ record PeerTrafficHandler(
             if (message instanceof PeerMessage.AskRetained question) {
                 retained.answer(question, rows -> asked.answer(PeerCodec.encode(rows)));
             } else {
-                asked.refuse("not a question");
+                asked.refuse("not a request");
             }
         } catch (UnreadableMessage e) {
             asked.refuse(String.valueOf(e.getMessage()));

@@ -150,7 +150,8 @@ final class ReadinessMonitor {
         boolean majority = members.hasMajority();
         String drained = isDrained() ? DRAINED : null;
         boolean turnsAway = !majority || isDrained() && ++drainedLooks > delayedLooks;
-        String obstacle = majority ? drained : "this node does not reach a majority of the cluster";
+        String obstacle =
+                majority ? drained : "no quorum: this node cannot reach a majority of the cluster";
         settled = serving.isSettled();
         if (settled && wants != null && routes.firstUnknownShard() < 0 && wants.isCaughtUp()) {
             lease.resume(resumed);
@@ -171,7 +172,7 @@ final class ReadinessMonitor {
             if (missing != null) {
                 LOG.info("not ready: {}", missing);
             } else {
-                LOG.info("ready: a majority is there, and all shards have leaders");
+                LOG.info("ready: the cluster has quorum and all shards have leaders");
                 joined.complete(null);
             }
         }
@@ -194,7 +195,7 @@ final class ReadinessMonitor {
         Scaling founded = scaling;
         Interest sharing = wants;
         return founded == null || sharing == null
-                ? "the cluster is not founded yet"
+                ? "the cluster is not bootstrapped yet"
                 : unserved(founded, sharing);
     }
 
@@ -210,10 +211,10 @@ final class ReadinessMonitor {
         }
         int unknown = routes.firstUnknownShard();
         if (unknown >= 0) {
-            return "nobody has said yet what the sessions of shard " + unknown + " want";
+            return "waiting for the subscription routes of shard " + unknown;
         }
         if (!sharing.isCaughtUp()) {
-            return "not all is known of what other nodes want";
+            return "waiting for the subscription routes of other nodes";
         }
         if (!lease.isHeld()) {
             return unmet();
@@ -225,20 +226,18 @@ final class ReadinessMonitor {
 
     private String unmet() {
         if (!settled) {
-            return "it is not known which clients of this node were let in elsewhere";
+            return "checking which of this node's clients have reconnected to other nodes";
         }
         String nodes = lease.missing();
         return nodes.isEmpty()
-                ? "other nodes may have given this one up"
-                : "it is not known whether these nodes count on this one: " + nodes;
+                ? "lease lost: other nodes may consider this node down"
+                : "waiting for these nodes to confirm this node's lease: " + nodes;
     }
 
     private void sendAway(boolean majority) {
         minorityLooks = majority || scaling == null ? 0 : minorityLooks + 1;
         if (minorityLooks > minorityLooksMax) {
-            parting.accept(
-                    "this node has lost the majority of the cluster; use another one",
-                    SENT_AWAY_MAX);
+            parting.accept("this node has lost quorum; use another one", SENT_AWAY_MAX);
         } else if (isDrained()
                 && drainedLooks > delayedLooks
                 && (!leaders.isLeading(members.self()) || drainedLooks > HAND_OVER_LOOKS_MAX)) {

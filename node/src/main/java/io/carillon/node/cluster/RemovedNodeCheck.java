@@ -36,8 +36,7 @@ public final class RemovedNodeCheck {
                         .anyMatch(i -> holds(new ShardId(i), bootstrapRecord, self, log));
         if (!holdsAny) {
             throw new StartException(
-                    "this node has left its cluster for good and holds none of its shards; if it"
-                            + " is to take part again, remove "
+                    "this node has been decommissioned and holds no replicas; to rejoin the cluster, remove "
                             + requests.leaveFile());
         }
     }

@@ -41,8 +41,8 @@ public final class StandaloneData {
         } else if (bootstrapRecord.beginsWith(self)) {
             StandaloneState.replicate(store, self.node(), bootstrapRecord.shards());
             LOG.info(
-                    "the cluster begins with what this node stored when it ran alone; the other"
-                            + " nodes are filled with it");
+                    "bootstrapping the cluster from this node's standalone data, which will be replicated to the"
+                            + " other nodes");
         }
     }
 }

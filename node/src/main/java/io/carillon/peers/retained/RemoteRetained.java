@@ -117,7 +117,7 @@ public final class RemoteRetained implements RetainedSource {
             @Nullable Throwable failure) {
         if (!(answer instanceof RetainedRows(var rows, var left, String after))
                 || left.size() == asked.size() && rows.isEmpty()) {
-            LOG.debug("no page of retained messages of shard {}", asked.getFirst(), failure);
+            LOG.debug("cannot read the retained messages of shard {}", asked.getFirst(), failure);
             later(reading);
             return;
         }

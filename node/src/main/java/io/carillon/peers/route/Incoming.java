@@ -56,8 +56,8 @@ final class Incoming implements WantsListener {
                     applyAll(shards[shard.number()], changes);
                 } else {
                     LOG.warn(
-                            "another node speaks for {}, but there are {} shards: give all nodes the"
-                                    + " same cluster.shards",
+                            "another node announces routes for {}, but there are {} shards: give all nodes the same"
+                                    + " cluster.shards",
                             shard,
                             shards.length);
                 }
@@ -72,7 +72,7 @@ final class Incoming implements WantsListener {
             try {
                 more += apply(remote, change);
             } catch (InvalidTopic e) {
-                LOG.warn("a route to {} is no topic filter: {}", remote, e.getMessage());
+                LOG.warn("a route to {} has an invalid topic filter: {}", remote, e.getMessage());
             }
         }
         return more;

@@ -66,7 +66,7 @@ final class Mailbox {
         try {
             call.run();
         } catch (RuntimeException e) {
-            LOG.error("what subscribers want could not be told to other nodes", e);
+            LOG.error("cannot announce subscription routes to other nodes", e);
         }
     }
 }

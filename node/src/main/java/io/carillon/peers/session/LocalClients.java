@@ -89,7 +89,7 @@ final class LocalClients implements LocalLeaderLink.Listener {
                     .channel()
                     .refused(
                             ReasonCode.SERVER_UNAVAILABLE,
-                            "no node leads the shard of the client id; try again later");
+                            "the shard of the client ID has no leader; try again later");
         } else {
             links.seek(connection);
         }

@@ -44,12 +44,12 @@ public final class DiskSpace {
     public @Nullable String fullDisk() {
         FullElsewhere elsewhere = fullElsewhere;
         if (!hasRoom) {
-            return "the disk of this node has less free than storage.diskFreeMin";
+            return "the disk of this node has less free space than storage.diskFreeMin";
         }
         return elsewhere.shards().isEmpty()
                 ? null
                 : "the disk of node "
                         + elsewhere.nodes()
-                        + " has less free than storage.diskFreeMin";
+                        + " has less free space than storage.diskFreeMin";
     }
 }

@@ -118,7 +118,7 @@ public final class Attachments {
         request.channel()
                 .refused(
                         ReasonCode.QUOTA_EXCEEDED,
-                        "durable sessions take as much memory as they may (" + limit + ")");
+                        "durable sessions have reached their size limit (" + limit + ")");
         return true;
     }
 
@@ -370,8 +370,7 @@ public final class Attachments {
         ClientChannel former = client.channel;
         disconnect(client);
         if (former != null) {
-            former.refused(
-                    ReasonCode.USE_ANOTHER_SERVER, "the connection has announced itself anew");
+            former.refused(ReasonCode.USE_ANOTHER_SERVER, "the connection has reattached");
         }
     }
 

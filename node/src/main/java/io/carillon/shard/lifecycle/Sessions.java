@@ -493,7 +493,8 @@ public final class Sessions implements EvictedSessions.Host {
             sinks.add(client);
             if (!shard.settings().isExempt(client.id)) {
                 LOG.warn(
-                        "messages wait in {} for a sink that this node is not configured for: configure it, or end the queue with carillonctl session delete",
+                        "{} holds messages for a sink that is not configured on this node: configure it, or delete"
+                                + " the queue with carillonctl session delete",
                         client.id);
             }
         }

@@ -141,7 +141,9 @@ public record ShardContext(
                 task.run();
             } catch (ShardStopped e) {
                 LOG.info(
-                        "shard {} leaves something to its next leader: {}", number, e.getMessage());
+                        "shard {}: deferring a write to the next leader: {}",
+                        number,
+                        e.getMessage());
             }
         }
     }

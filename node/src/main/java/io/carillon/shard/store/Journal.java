@@ -102,7 +102,7 @@ public final class Journal {
             seal();
         } catch (ShardStopped e) {
             // Who waits for it has been told.
-            LOG.debug("{} does not take what a turn gathered", shard, e);
+            LOG.debug("{}: cannot append a batch to the log", shard, e);
         }
     }
 
@@ -207,8 +207,8 @@ public final class Journal {
             return "another node is about to lead the shard";
         }
         return leads()
-                ? "too much waits for the disk; try again later"
-                : "what must be stored can't be: see the log for the cause";
+                ? "too many writes are pending; try again later"
+                : "storage is unavailable: see the log for the cause";
     }
 
     /** Below all attachment numbers of this epoch and above those of earlier ones. */

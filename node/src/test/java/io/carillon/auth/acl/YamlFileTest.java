@@ -73,7 +73,7 @@ final class YamlFileTest {
                 """
                 acl.yaml, line 2: 'allow' is one of all, publish, subscribe
                 acl.yaml, line 5: '#' must be the last level and fill it: a#
-                acl.yaml, line 6: unknown key 'users'; here are user, client, group, anonymous,\
+                acl.yaml, line 6: unknown key 'users'; use one of user, client, group, anonymous,\
                  allow, deny, topics, maxQos, retain\
                 """,
                 problems(

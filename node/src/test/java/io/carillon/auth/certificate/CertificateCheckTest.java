@@ -111,8 +111,7 @@ final class CertificateCheckTest {
                 Optional.of(
                         new AuthResult.Refused(
                                 ReasonCode.NOT_AUTHORIZED,
-                                "its certificate has no cn to name the user by"
-                                        + " (auth.certificate.userName)")),
+                                "its certificate has no cn to use as the user name (auth.certificate.userName)")),
                 check(
                         CertificateName.CN,
                         CertificateName.NONE,

@@ -147,7 +147,7 @@ final class TokenCheckTest {
                 wrong("for client id c-2", c -> c.claim("client_id", "c-2")),
                 wrong("for client id null", c -> c.claim("client_id", null)),
                 wrong("realm.roles holds", c -> c.claim("realm", Map.of("roles", List.of(1)))),
-                wrong("no topic filter", c -> c.claim("https://example.org/publish", "a#")));
+                wrong("invalid topic filter", c -> c.claim("https://example.org/publish", "a#")));
     }
 
     private static Arguments wrong(String cause, UnaryOperator<JWTClaimsSet.Builder> change) {

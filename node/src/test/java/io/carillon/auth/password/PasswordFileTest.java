@@ -143,8 +143,8 @@ final class PasswordFileTest {
             delimiter = '|',
             value = {
                 "ann | there is no colon; remove the line",
-                "ann:$argon2id$v=19$m=1048576,t=1,p=1$c29tZXNhbHQ$c29tZXNhbHRzb21lc2FsdA | larger"
-                        + " heap",
+                "ann:$argon2id$v=19$m=1048576,t=1,p=1$c29tZXNhbHQ$c29tZXNhbHRzb21lc2FsdA | increase the"
+                        + " broker's heap",
                 "ann : x | mosquitto_passwd -U",
                 ":x | 1 to 1,024 characters",
                 "ann:secret | mosquitto_passwd -U",

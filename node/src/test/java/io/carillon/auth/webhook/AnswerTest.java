@@ -51,11 +51,11 @@ final class AnswerTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "<html>                                 | no JSON object",
+                "<html>                                 | not a JSON object",
                 "{}                                     | not allow, deny or ignore but null",
                 "{\"result\":\"yes\"}                   | not allow, deny or ignore but yes",
                 "{\"result\":true}                      | result is not text",
-                "{\"result\":\"allow\",\"publish\":[1]} | publish holds something that is not text"
+                "{\"result\":\"allow\",\"publish\":[1]} | publish contains a value that is not text"
             })
     void whatMakesNoSenseIsNoAnswer(String json, String cause) {
         String message = assertThrows(AuthException.class, () -> Answer.parse(json)).getMessage();

@@ -48,7 +48,8 @@ public final class AdminProtocol implements OtherNodes {
         return sender.isThere(to)
                 ? sender.ask(to, PeerMessageType.ADMIN, question, millis)
                 : CompletableFuture.failedFuture(
-                        new IllegalStateException("it is not in reach; does its process run?"));
+                        new IllegalStateException(
+                                "no connection; check that its process is running"));
     }
 
     @Override

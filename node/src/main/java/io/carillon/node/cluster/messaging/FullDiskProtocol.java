@@ -77,11 +77,11 @@ public final class FullDiskProtocol {
         boolean isFull = body.hasRemaining() && body.get() != 0;
         if (isFull && full.add(from)) {
             LOG.warn(
-                    "the disk of node {} is nearly full (storage.diskFreeMin): shards that have a"
-                            + " copy there store no more messages until it has room",
+                    "the disk of node {} is nearly full (storage.diskFreeMin): shards with a replica there"
+                            + " reject messages until space is freed",
                     from);
         } else if (!isFull && full.remove(from)) {
-            LOG.info("the disk of node {} has room again", from);
+            LOG.info("the disk of node {} has free space again", from);
         }
     }
 

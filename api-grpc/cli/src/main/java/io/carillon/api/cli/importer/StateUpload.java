@@ -60,7 +60,7 @@ public final class StateUpload {
 
     /** Says that the state stays where it is. */
     public static void skip(ImportPlan plan) {
-        reportAll(plan, Outcome.LEFT_OUT, "comes over without --no-state");
+        reportAll(plan, Outcome.LEFT_OUT, "skipped because of --no-state");
     }
 
     private static void reportAll(ImportPlan plan, Outcome outcome, String reason) {
@@ -81,9 +81,9 @@ public final class StateUpload {
         }
         if (receipt.getOutcome() != Outcome.IMPORTED) {
             throw new Problem(
-                    "the broker can't tell whether this was imported before ("
+                    "the broker cannot determine whether this was imported before ("
                             + receipt.getReason()
-                            + "); try again when it can");
+                            + "); try again later");
         }
         plan.sessions().forEach(this::add);
         plan.retained().forEach(this::add);
@@ -212,7 +212,7 @@ public final class StateUpload {
         Set<String> present = plan.bans().isEmpty() ? Set.of() : presentBans();
         for (Ban ban : plan.bans()) {
             if (present.contains(key(ban))) {
-                findings.add(BAN, ban.getValue(), Outcome.KEPT, "the broker has one already");
+                findings.add(BAN, ban.getValue(), Outcome.KEPT, "it already exists on the broker");
             } else if (ban.hasUntil()
                     && ban.getUntil().getSeconds() <= Instant.now().getEpochSecond()) {
                 findings.leftOut(BAN, ban.getValue(), "it has expired");
