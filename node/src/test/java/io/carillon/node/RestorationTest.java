@@ -1,5 +1,13 @@
 package io.carillon.node;
 
+import java.nio.file.attribute.PosixFilePermissions;
+import io.carillon.storage.StorageException;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.io.ByteArrayOutputStream;
+import io.carillon.node.deployment.StartException;
+import java.util.Arrays;
+import io.carillon.config.EffectiveConfig;
+import java.io.PrintStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -33,6 +41,7 @@ final class RestorationTest {
     private static final Duration WAIT = Duration.ofSeconds(20);
 
     @TempDir Path data;
+private int shards = 16;
 
     @Test
     void aNodeGoesBackToABackupWhichStaysAsItIs() throws Exception {
@@ -64,6 +73,42 @@ final class RestorationTest {
         ctl.expect("Restored", restore(replaced.group(1)));
         assertEquals("after", retained());
     }
+
+@Test
+void aClusterBackupRestoresIntoOtherShardsOnceAndOnlyIntoAnEmptyDirectory() throws Exception {
+Path file = data.resolve("all.zip");
+String largerThanAChunk = "x".repeat(700_000);
+try (Broker broker = start()) {
+retain(broker, largerThanAChunk);
+ctl(broker).expect("^Backed up 16 shards", "cluster", "backup", file.toString());
+ctl(broker).expect(1, "already exists", "cluster", "backup", file.toString());
+ctl(broker).expect(2, "carillon --restore", restore(file.toString()));
+}
+assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+assertRestoreFails(file, "already has data");
+Path truncated = Files.write(data.resolve("cut.zip"), Arrays.copyOf(Files.readAllBytes(file), 900));
+
+data = data.resolve("new");
+shards = 5;
+assertRestoreFails(truncated, "truncated");
+Files.createDirectories(data.resolve("restoring/db")); // as a killed restore leaves it
+String refusal = assertThrows(StorageException.class, this::start).getMessage();
+assertTrue(refusal.contains("has not finished"), refusal);
+assertTrue(restoreCluster(file).contains("0 sessions and 1 retained"));
+assertEquals(largerThanAChunk, retained());
+assertTrue(restoreCluster(file).contains("already restored"));
+}
+
+private String restoreCluster(Path file) throws Exception {
+ByteArrayOutputStream out = new ByteArrayOutputStream();
+assertEquals(0, new BackupRestore(config().config(), file, new PrintStream(out, true, UTF_8)).run());
+return out.toString(UTF_8);
+}
+
+private void assertRestoreFails(Path file, String cause) {
+String message = assertThrows(StartException.class, () -> restoreCluster(file)).getMessage();
+assertTrue(message.contains(cause), message);
+}
 
     private String[] restore(String backup) {
         return new String[] {"backup", "restore", backup, "--data-dir", data.toString()};
@@ -105,13 +150,18 @@ final class RestorationTest {
     }
 
     private Broker start() throws Exception {
+return Broker.start(config());
+}
+
+private EffectiveConfig config() throws Exception {
         List<String> sets =
                 List.of(
                         "node.name=alone",
+"cluster.shards=" + shards,
                         "node.dataDir=" + data,
                         "listeners.tcp.bind=127.0.0.1:0",
                         "http.enabled=false",
                         "admin.bind=127.0.0.1:0");
-        return Broker.start(new ConfigReader(Map.of(), "test").read(Optional.empty(), sets));
+        return new ConfigReader(Map.of(), "test").read(Optional.empty(), sets);
     }
 }

@@ -202,4 +202,8 @@ final class Nodes implements AutoCloseable {
         cluster.close();
         sinkTarget.close();
     }
+
+Cluster cluster() {
+return cluster;
+}
 }

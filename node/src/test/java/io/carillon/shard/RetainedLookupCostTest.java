@@ -1,0 +1,109 @@
+package io.carillon.shard;
+
+import java.util.ArrayList;
+import org.junit.jupiter.api.AfterEach;
+import io.carillon.shard.api.RetainedQuery;
+import io.carillon.shard.api.ShardSettings;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import io.carillon.retain.RetainedMessages;
+import io.carillon.mqtt.packet.TopicFilter;
+import java.util.List;
+import io.carillon.mqtt.packet.QoS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+/** Wildcard look-ups read only the shards that have the filter's prefix, and miss nothing. */
+class RetainedLookupCostTest {
+    private TestNode node;
+    private CountingStore store;
+
+    private void start(int shards, int devices) {
+        ShardSettings settings = new ShardSettings(TestNode.SETTINGS.queue(), true, 100, 100_000, 1 << 24, 100_000);
+        node = TestNode.start(shards, settings);
+        retainStatuses(0, devices);
+        node = node.reopen(0, settings, memory -> store = new CountingStore(memory));
+        node.run();
+    }
+
+    @AfterEach
+    void nothingFailedOnALoop() {
+        node.assertHealthy();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {16, 256})
+    void readsDoNotGrowWithTheShards(int shards) {
+        start(shards, 1_000);
+        assertEquals(List.of(), find("dev/0/cmd/#")); // builds the filters
+        int before = store.reads(RetainedMessages.SPACE);
+        for (int i = 0; i < 100; i++) {
+            assertEquals(List.of(), find("dev/" + i + "/cmd/#"));
+            assertEquals(List.of("dev/" + i + "/status"), find("dev/" + i + "/#"));
+        }
+        assertEquals(200, store.reads(RetainedMessages.SPACE) - before, "a seek and a step per match");
+    }
+
+    @Test
+    void nothingIsMissedWhileAFilterIsBuiltOrOutgrown() {
+        start(2, 3_000);
+        assertEquals(List.of("dev/999/status"), find("dev/999/#"));
+        retainStatuses(3_000, 15_000);
+        node.publishRetained("new/a", "not yet written", QoS.AT_MOST_ONCE);
+        assertEquals(List.of("new/a"), find("new/#"));
+        assertEquals(List.of("dev/14999/status"), find("dev/14999/+"));
+
+        int before = store.reads(RetainedMessages.SPACE);
+        IntStream.range(0, 1_000).forEach(i -> assertEquals(List.of(), find("dev/" + i + "/cmd/#")));
+        assertTrue(store.reads(RetainedMessages.SPACE) - before < 10, "it was rebuilt larger");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, a/#", "/a, /+", "a//b, a//+", "a/, a/+", "ü/é, ü/#", "a/b, +/b", "1/2/3/4/5/6/7/8/9/x, 1/2/3/4/5/6/7/8/9/+"})
+    void unusualLevelsAreFound(String topic, String filter) {
+        start(4, 0);
+        assertEquals(List.of(), find(filter));
+        node.publishRetained(topic, "x", QoS.AT_LEAST_ONCE);
+        assertEquals(List.of(topic), find(filter));
+        node = node.crash();
+        assertEquals(List.of(topic), find(filter));
+    }
+
+    @Test
+    void concurrentLookupsEachGetTheirOwnResult() {
+        start(16, 2_500);
+        List<List<String>> found = IntStream.range(0, 2_500).mapToObj(i -> begin("dev/" + i + "/#")).toList();
+        node.run();
+        for (int i = 0; i < found.size(); i++) {
+            assertEquals(List.of("dev/" + i + "/status"), found.get(i));
+        }
+    }
+
+    private void retainStatuses(int from, int to) {
+        IntStream.range(from, to).forEach(i -> node.publishRetained("dev/" + i + "/status", "on", QoS.AT_LEAST_ONCE));
+        node.run();
+    }
+
+    private List<String> find(String filter) {
+        List<String> topics = begin(filter);
+        node.run();
+        return topics;
+    }
+
+    private List<String> begin(String filter) {
+        List<String> topics = new ArrayList<>();
+        read(node.shards.retained(TopicFilter.of(filter)), topics);
+        return topics;
+    }
+
+    private void read(RetainedQuery query, List<String> topics) {
+        node.shards.read(query, page -> {
+            page.rows().forEach(row -> topics.add(row.message().topic().name()));
+            if (page.next() != null) {
+                read(page.next(), topics);
+            }
+        });
+    }
+}

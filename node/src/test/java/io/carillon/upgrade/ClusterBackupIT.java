@@ -1,0 +1,59 @@
+package io.carillon.upgrade;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import io.carillon.testing.WithOwnNodes;
+import java.util.List;
+import io.carillon.testing.cluster.ClusterNode;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import java.nio.file.Path;
+import io.carillon.testing.Carillonctl;
+import io.carillon.testing.Release;
+/** Every kind of stored state survives a backup and a restore into another topology. */
+@WithOwnNodes
+@Tag("cluster")
+final class ClusterBackupIT {
+    @TempDir Path folder;
+
+    @Test
+    void fiveNodesWith16ShardsRestoreWholeOntoThreeWith64() throws IOException {
+        String file = folder.resolve("backup.zip").toString();
+        Nodes five = new Archive(Release.SECOND, 5).begin(folder);
+        try (five) {
+            five.use(nodes -> storeAndBackUp(nodes, file));
+        }
+        five.cluster().nodes().forEach(ClusterNode::loseDisk);
+
+        try (Nodes three = new Nodes(five.folder(), new Archive(Release.SECOND, 3), five.storedAt(), true)) {
+            three.use(nodes -> restoreAndFind(nodes, file));
+        }
+    }
+
+    private void storeAndBackUp(Nodes nodes, String file) throws IOException {
+        nodes.launch();
+        nodes.awaitCalm();
+        for (Part part : Part.ALL) {
+            part.store(nodes);
+        }
+        for (Part part : Part.ALL) {
+            part.storeConnected(nodes);
+        }
+        carillonctl(nodes).expect("^Backed up 16 shards", "cluster", "backup", file);
+    }
+
+    private void restoreAndFind(Nodes nodes, String file) throws IOException {
+        nodes.cluster().nodes().forEach(node -> node.configure(List.of("cluster.shards=64")));
+        nodes.cluster().node(1).command("--restore", file);
+        nodes.launch();
+        nodes.awaitReady();
+        carillonctl(nodes).expect("192 of 192 replicas in sync", "cluster", "sync");
+        for (Part part : Part.ALL) {
+            part.find(nodes);
+        }
+    }
+
+    private Carillonctl carillonctl(Nodes nodes) {
+        return new Carillonctl(nodes.cluster().node(0).adminAddress(), folder);
+    }
+}
