@@ -5,6 +5,7 @@ import io.carillon.admin.backup.BackupFile;
 import io.carillon.api.v1.BackupManifest;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
+import io.carillon.config.node.MqttKeys;
 import io.carillon.metadata.store.LocalCopy;
 import io.carillon.node.deployment.StartException;
 import io.carillon.shard.reshard.Resharder;
@@ -33,6 +34,9 @@ final class BackupRestore {
 
     private static final String STORE = "db";
     private static final RocksSettings SCRATCH = new RocksSettings(16L << 20, 16L << 20, 0, false);
+
+    /** About 2.5 KB for a typical session, and sessions may take half the heap. */
+    private static final long HEAP_BYTES_PER_SESSION = 5_000;
 
     private final CarillonConfig config;
     private final Path file;
@@ -146,8 +150,18 @@ final class BackupRestore {
             out.printf(
                     "Restored %d sessions and %d retained messages to %s. Start this node, and any other nodes with empty data directories.%n",
                     result.sessions(), result.retainedMessages(), dataDir);
+            warnOfHeap(result.inHeap());
         } finally {
             Backups.delete(staging);
+        }
+    }
+
+    private void warnOfHeap(long sessions) {
+        long needed = sessions * HEAP_BYTES_PER_SESSION;
+        if (needed > config.memory().heapBytes()) {
+            out.printf(
+                    "warning: this node leads all shards at first and loads %d sessions; give it a heap of at least %d MiB until the leaders are balanced%n",
+                    sessions, needed >> 20);
         }
     }
 
@@ -160,7 +174,8 @@ final class BackupRestore {
             NodeRecord.check(target, shards);
             new LocalCopy(target, NodeRecord.SPACE, target::requireFeatureLevel)
                     .adoptLevel(backup.manifest().getFeatureLevel());
-            return Resharder.copy(backup, target, shards, scratch);
+            return Resharder.copy(
+                    backup, target, shards, config.get(MqttKeys.QUEUE_QOS0_WHILE_OFFLINE), scratch);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.carillon.clusterit;
 
-import java.util.concurrent.CompletableFuture;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -44,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,18 +109,32 @@ final class OperateIT {
         traffic.check();
     }
 
-@Test
-void connectionsAreRebalanced() {
-Carillonctl ctl = carillonctl(THREE.node(1));
-await("earlier tests' clients are gone").atMost(ClusterNode.DEADLINE).until(() -> THREE.cluster().nodes().stream().allMatch(node -> describe(node).getConnections() == 0));
-for (int i = 0; i < 6; i++) { clients.connect(THREE.node(0)); }
-ctl.expect("0 clients disconnected, 4 left", "cluster", "rebalance", "--dry-run");
+    @Test
+    void connectionsAreRebalanced() {
+        Carillonctl ctl = carillonctl(THREE.node(1));
+        await("earlier tests' clients are gone")
+                .atMost(ClusterNode.DEADLINE)
+                .until(
+                        () ->
+                                THREE.cluster().nodes().stream()
+                                        .allMatch(node -> describe(node).getConnections() == 0));
+        for (int i = 0; i < 6; i++) {
+            clients.connect(THREE.node(0));
+        }
+        ctl.expect("0 clients disconnected, 4 left", "cluster", "rebalance", "--dry-run");
 
-CompletableFuture<Void> done = CompletableFuture.runAsync(() -> ctl.expect("4 clients disconnected, 0 left", "cluster", "rebalance"), Thread::startVirtualThread);
-await("the excess is disconnected").atMost(ClusterNode.DEADLINE).until(() -> describe(THREE.node(0)).getConnections() == 2);
-for (int i = 0; i < 4; i++) { clients.connect(THREE.node(1 + i % 2)); }
-done.join();
-}
+        CompletableFuture<Void> done =
+                CompletableFuture.runAsync(
+                        () -> ctl.expect("4 clients disconnected, 0 left", "cluster", "rebalance"),
+                        Thread::startVirtualThread);
+        await("the excess is disconnected")
+                .atMost(ClusterNode.DEADLINE)
+                .until(() -> describe(THREE.node(0)).getConnections() == 2);
+        for (int i = 0; i < 4; i++) {
+            clients.connect(THREE.node(1 + i % 2));
+        }
+        done.join();
+    }
 
     /** Nodes move leaderships too while they lead unequally many, the lowest shards first. */
     @Test

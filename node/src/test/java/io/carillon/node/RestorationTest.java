@@ -1,31 +1,31 @@
 package io.carillon.node;
 
-import java.nio.file.attribute.PosixFilePermissions;
-import io.carillon.storage.StorageException;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.io.ByteArrayOutputStream;
-import io.carillon.node.deployment.StartException;
-import java.util.Arrays;
-import io.carillon.config.EffectiveConfig;
-import java.io.PrintStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.ConfigReader;
+import io.carillon.config.EffectiveConfig;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.listen.BoundListener;
+import io.carillon.node.deployment.StartException;
+import io.carillon.storage.StorageException;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.ClientEvent;
 import io.carillon.testing.RawClient;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class RestorationTest {
     private static final Duration WAIT = Duration.ofSeconds(20);
 
     @TempDir Path data;
-private int shards = 16;
+    private int shards = 16;
 
     @Test
     void aNodeGoesBackToABackupWhichStaysAsItIs() throws Exception {
@@ -61,7 +61,7 @@ private int shards = 16;
         }
         Path copy = data.resolve("backups/monday");
         Map<String, Long> files = files(copy);
-        ctl.expect(3, "there are list, monday", restore("tuesday"));
+        ctl.expect(3, "available backups: list, monday", restore("tuesday"));
         String said = ctl.run(restore("monday"));
         assertTrue(said.contains(data + " from " + copy + ". Start"), said);
         assertEquals("before", retained());
@@ -74,41 +74,47 @@ private int shards = 16;
         assertEquals("after", retained());
     }
 
-@Test
-void aClusterBackupRestoresIntoOtherShardsOnceAndOnlyIntoAnEmptyDirectory() throws Exception {
-Path file = data.resolve("all.zip");
-String largerThanAChunk = "x".repeat(700_000);
-try (Broker broker = start()) {
-retain(broker, largerThanAChunk);
-ctl(broker).expect("^Backed up 16 shards", "cluster", "backup", file.toString());
-ctl(broker).expect(1, "already exists", "cluster", "backup", file.toString());
-ctl(broker).expect(2, "carillon --restore", restore(file.toString()));
-}
-assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
-assertRestoreFails(file, "already has data");
-Path truncated = Files.write(data.resolve("cut.zip"), Arrays.copyOf(Files.readAllBytes(file), 900));
+    @Test
+    void aClusterBackupRestoresIntoOtherShardsOnceAndOnlyIntoAnEmptyDirectory() throws Exception {
+        Path file = data.resolve("all.zip");
+        String largerThanAChunk = "x".repeat(700_000);
+        try (Broker broker = start()) {
+            retain(broker, largerThanAChunk);
+            ctl(broker).expect("^Backed up 16 shards", "cluster", "backup", file.toString());
+            ctl(broker).expect(1, "already exists", "cluster", "backup", file.toString());
+            ctl(broker).expect(2, "carillon --restore", restore(file.toString()));
+        }
+        assertEquals(
+                "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        assertRestoreFails(file, "already has data");
+        Path truncated =
+                Files.write(data.resolve("cut.zip"), Arrays.copyOf(Files.readAllBytes(file), 900));
 
-data = data.resolve("new");
-shards = 5;
-assertRestoreFails(truncated, "truncated");
-Files.createDirectories(data.resolve("restoring/db")); // as a killed restore leaves it
-String refusal = assertThrows(StorageException.class, this::start).getMessage();
-assertTrue(refusal.contains("has not finished"), refusal);
-assertTrue(restoreCluster(file).contains("0 sessions and 1 retained"));
-assertEquals(largerThanAChunk, retained());
-assertTrue(restoreCluster(file).contains("already restored"));
-}
+        data = data.resolve("new");
+        shards = 5;
+        assertRestoreFails(truncated, "truncated");
+        Files.createDirectories(data.resolve("restoring/db")); // as a killed restore leaves it
+        String refusal = assertThrows(StorageException.class, this::start).getMessage();
+        assertTrue(refusal.contains("has not finished"), refusal);
+        assertTrue(restoreCluster(file).contains("0 sessions and 1 retained"));
+        assertEquals(largerThanAChunk, retained());
+        assertTrue(restoreCluster(file).contains("already restored"));
+    }
 
-private String restoreCluster(Path file) throws Exception {
-ByteArrayOutputStream out = new ByteArrayOutputStream();
-assertEquals(0, new BackupRestore(config().config(), file, new PrintStream(out, true, UTF_8)).run());
-return out.toString(UTF_8);
-}
+    private String restoreCluster(Path file) throws Exception {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        assertEquals(
+                0,
+                new BackupRestore(config().config(), file, new PrintStream(out, true, UTF_8))
+                        .run());
+        return out.toString(UTF_8);
+    }
 
-private void assertRestoreFails(Path file, String cause) {
-String message = assertThrows(StartException.class, () -> restoreCluster(file)).getMessage();
-assertTrue(message.contains(cause), message);
-}
+    private void assertRestoreFails(Path file, String cause) {
+        String message =
+                assertThrows(StartException.class, () -> restoreCluster(file)).getMessage();
+        assertTrue(message.contains(cause), message);
+    }
 
     private String[] restore(String backup) {
         return new String[] {"backup", "restore", backup, "--data-dir", data.toString()};
@@ -150,14 +156,14 @@ assertTrue(message.contains(cause), message);
     }
 
     private Broker start() throws Exception {
-return Broker.start(config());
-}
+        return Broker.start(config());
+    }
 
-private EffectiveConfig config() throws Exception {
+    private EffectiveConfig config() throws Exception {
         List<String> sets =
                 List.of(
                         "node.name=alone",
-"cluster.shards=" + shards,
+                        "cluster.shards=" + shards,
                         "node.dataDir=" + data,
                         "listeners.tcp.bind=127.0.0.1:0",
                         "http.enabled=false",

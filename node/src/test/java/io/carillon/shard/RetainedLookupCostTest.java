@@ -1,27 +1,30 @@
 package io.carillon.shard;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.retain.RetainedMessages;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.ShardSettings;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import io.carillon.retain.RetainedMessages;
-import io.carillon.mqtt.packet.TopicFilter;
+import java.util.ArrayList;
 import java.util.List;
-import io.carillon.mqtt.packet.QoS;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.params.provider.ValueSource;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Wildcard look-ups read only the shards that have the filter's prefix, and miss nothing. */
 class RetainedLookupCostTest {
     private TestNode node;
     private CountingStore store;
 
     private void start(int shards, int devices) {
-        ShardSettings settings = new ShardSettings(TestNode.SETTINGS.queue(), true, 100, 100_000, 1 << 24, 100_000);
+        ShardSettings settings =
+                new ShardSettings(TestNode.SETTINGS.queue(), true, 100, 100_000, 1 << 24, 100_000);
         node = TestNode.start(shards, settings);
         retainStatuses(0, devices);
         node = node.reopen(0, settings, memory -> store = new CountingStore(memory));
@@ -43,7 +46,8 @@ class RetainedLookupCostTest {
             assertEquals(List.of(), find("dev/" + i + "/cmd/#"));
             assertEquals(List.of("dev/" + i + "/status"), find("dev/" + i + "/#"));
         }
-        assertEquals(200, store.reads(RetainedMessages.SPACE) - before, "a seek and a step per match");
+        assertEquals(
+                200, store.reads(RetainedMessages.SPACE) - before, "a seek and a step per match");
     }
 
     @Test
@@ -56,12 +60,21 @@ class RetainedLookupCostTest {
         assertEquals(List.of("dev/14999/status"), find("dev/14999/+"));
 
         int before = store.reads(RetainedMessages.SPACE);
-        IntStream.range(0, 1_000).forEach(i -> assertEquals(List.of(), find("dev/" + i + "/cmd/#")));
+        IntStream.range(0, 1_000)
+                .forEach(i -> assertEquals(List.of(), find("dev/" + i + "/cmd/#")));
         assertTrue(store.reads(RetainedMessages.SPACE) - before < 10, "it was rebuilt larger");
     }
 
     @ParameterizedTest
-    @CsvSource({"a, a/#", "/a, /+", "a//b, a//+", "a/, a/+", "ü/é, ü/#", "a/b, +/b", "1/2/3/4/5/6/7/8/9/x, 1/2/3/4/5/6/7/8/9/+"})
+    @CsvSource({
+        "a, a/#",
+        "/a, /+",
+        "a//b, a//+",
+        "a/, a/+",
+        "ü/é, ü/#",
+        "a/b, +/b",
+        "1/2/3/4/5/6/7/8/9/x, 1/2/3/4/5/6/7/8/9/+"
+    })
     void unusualLevelsAreFound(String topic, String filter) {
         start(4, 0);
         assertEquals(List.of(), find(filter));
@@ -74,7 +87,8 @@ class RetainedLookupCostTest {
     @Test
     void concurrentLookupsEachGetTheirOwnResult() {
         start(16, 2_500);
-        List<List<String>> found = IntStream.range(0, 2_500).mapToObj(i -> begin("dev/" + i + "/#")).toList();
+        List<List<String>> found =
+                IntStream.range(0, 2_500).mapToObj(i -> begin("dev/" + i + "/#")).toList();
         node.run();
         for (int i = 0; i < found.size(); i++) {
             assertEquals(List.of("dev/" + i + "/status"), found.get(i));
@@ -82,7 +96,9 @@ class RetainedLookupCostTest {
     }
 
     private void retainStatuses(int from, int to) {
-        IntStream.range(from, to).forEach(i -> node.publishRetained("dev/" + i + "/status", "on", QoS.AT_LEAST_ONCE));
+        IntStream.range(from, to)
+                .forEach(
+                        i -> node.publishRetained("dev/" + i + "/status", "on", QoS.AT_LEAST_ONCE));
         node.run();
     }
 
@@ -99,11 +115,13 @@ class RetainedLookupCostTest {
     }
 
     private void read(RetainedQuery query, List<String> topics) {
-        node.shards.read(query, page -> {
-            page.rows().forEach(row -> topics.add(row.message().topic().name()));
-            if (page.next() != null) {
-                read(page.next(), topics);
-            }
-        });
+        node.shards.read(
+                query,
+                page -> {
+                    page.rows().forEach(row -> topics.add(row.message().topic().name()));
+                    if (page.next() != null) {
+                        read(page.next(), topics);
+                    }
+                });
     }
 }

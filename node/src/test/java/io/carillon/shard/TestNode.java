@@ -157,7 +157,7 @@ final class TestNode {
                 UnaryOperator.identity());
     }
 
-    private static List<Space> spaces() {
+    static List<Space> spaces() {
         return Stream.concat(Spaces.all().stream(), Stream.of(LocalLog.SPACE)).toList();
     }
 
@@ -175,6 +175,14 @@ final class TestNode {
 
     TestNode reopen(int batches, ShardSettings newSettings, UnaryOperator<Store> wrapper) {
         return new TestNode(clock, wall, memory.crash(batches), shardCount, newSettings, wrapper);
+    }
+
+    /** Another node with the same clocks, on that store. */
+    TestNode on(MemoryStore store, int newShardCount) {
+        TestNode next =
+                new TestNode(clock, wall, store, newShardCount, settings, UnaryOperator.identity());
+        next.run();
+        return next;
     }
 
     /** Runs everything until it rests. */

@@ -1,15 +1,16 @@
 package io.carillon.upgrade;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import io.carillon.testing.WithOwnNodes;
-import java.util.List;
-import io.carillon.testing.cluster.ClusterNode;
-import java.io.IOException;
-import org.junit.jupiter.api.Tag;
-import java.nio.file.Path;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.Release;
+import io.carillon.testing.WithOwnNodes;
+import io.carillon.testing.cluster.ClusterNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Every kind of stored state survives a backup and a restore into another topology. */
 @WithOwnNodes
 @Tag("cluster")
@@ -25,7 +26,8 @@ final class ClusterBackupIT {
         }
         five.cluster().nodes().forEach(ClusterNode::loseDisk);
 
-        try (Nodes three = new Nodes(five.folder(), new Archive(Release.SECOND, 3), five.storedAt(), true)) {
+        try (Nodes three =
+                new Nodes(five.folder(), new Archive(Release.SECOND, 3), five.storedAt(), true)) {
             three.use(nodes -> restoreAndFind(nodes, file));
         }
     }

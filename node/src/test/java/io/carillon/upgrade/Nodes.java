@@ -203,7 +203,7 @@ final class Nodes implements AutoCloseable {
         sinkTarget.close();
     }
 
-Cluster cluster() {
-return cluster;
-}
+    Cluster cluster() {
+        return cluster;
+    }
 }

@@ -2,11 +2,14 @@ package io.carillon.shard.reshard;
 
 import io.carillon.record.Rows;
 import io.carillon.storage.Batch;
+import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.Store;
+import io.carillon.storage.StoreView;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes to a store in large batches, and reads what {@link #put} has not written yet. */
@@ -50,6 +53,20 @@ final class BufferedStore implements AutoCloseable {
             flush();
         }
         return batch;
+    }
+
+    /** Visits the flushed rows of a range. */
+    void scan(Space space, byte[] from, byte[] to, BiConsumer<byte[], byte[]> rows) {
+        try (Cursor cursor = store.cursor(space, from, to)) {
+            for (boolean more = cursor.seek(from); more; more = cursor.next()) {
+                rows.accept(cursor.key(), cursor.value());
+            }
+        }
+    }
+
+    /** The flushed rows. */
+    StoreView view() {
+        return store;
     }
 
     void flush() {

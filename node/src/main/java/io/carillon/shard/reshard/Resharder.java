@@ -5,6 +5,8 @@ import io.carillon.metadata.store.MetadataResharder;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.ChunkRows;
+import io.carillon.record.EvictedRow;
+import io.carillon.record.EvictedTotals;
 import io.carillon.record.RetainedRow;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.Heard;
@@ -30,7 +32,12 @@ import java.util.function.BiConsumer;
  */
 public final class Resharder {
     public static final List<Space> SCRATCH_SPACES =
-            List.of(SessionCopier.NUMBERS, QueueCopier.BLOCKS, ExchangeCopier.PUBLISHERS);
+            List.of(
+                    SessionCopier.NUMBERS,
+                    QueueCopier.BLOCKS,
+                    ExchangeCopier.PUBLISHERS,
+                    EvictedCopier.EVICTED,
+                    BroadcastCopier.BROADCASTS);
 
     private static final int KEY_BYTES_SHOWN = 32;
 
@@ -41,8 +48,13 @@ public final class Resharder {
         void read(int shard, StateRows.Visitor rows) throws IOException;
     }
 
-    /** What was copied; sessions include the queues of sinks and bridges. */
-    public record Result(long sessions, long retainedMessages) {}
+    /**
+     * What was copied.
+     *
+     * @param sessions persistent ones, with the queues of sinks and bridges
+     * @param inHeap sessions and wills that are not evicted
+     */
+    public record Result(long sessions, long inHeap, long retainedMessages) {}
 
     private interface Pass {
         void row(int shard, RowKind kind, byte[] key, byte[] value);
@@ -52,14 +64,23 @@ public final class Resharder {
     private final SessionCopier sessions;
     private final QueueCopier queues;
     private final ExchangeCopier exchanges;
+    private final BroadcastCopier broadcasts;
+    private final EvictedCopier evicted;
     private final MetadataResharder metadata;
     private final Totals[] retained;
 
-    private Resharder(BufferedStore target, BufferedStore scratch, int oldShards, int shards) {
+    private Resharder(
+            BufferedStore target,
+            BufferedStore scratch,
+            int oldShards,
+            int shards,
+            boolean qos0WhileOffline) {
         this.target = target;
         sessions = new SessionCopier(target, scratch, shards);
         queues = new QueueCopier(target, scratch, shards);
         exchanges = new ExchangeCopier(target, scratch, sessions, oldShards, shards);
+        broadcasts = new BroadcastCopier(target, scratch, queues, qos0WhileOffline);
+        evicted = new EvictedCopier(target, scratch, sessions, broadcasts, oldShards);
         metadata = new MetadataResharder(shards, sessions::shardOf);
         retained = new Totals[shards];
         Arrays.fill(retained, Totals.NONE);
@@ -71,11 +92,13 @@ public final class Resharder {
      * @param scratch empty, with {@link #SCRATCH_SPACES}
      * @throws StorageException if a row is unknown or unreadable; the target is incomplete then
      */
-    public static Result copy(Source source, Store target, int shards, Store scratch)
+    public static Result copy(
+            Source source, Store target, int shards, boolean qos0WhileOffline, Store scratch)
             throws IOException {
         try (BufferedStore rows = new BufferedStore(target);
                 BufferedStore mappings = new BufferedStore(scratch)) {
-            Resharder resharder = new Resharder(rows, mappings, source.shards(), shards);
+            Resharder resharder =
+                    new Resharder(rows, mappings, source.shards(), shards, qos0WhileOffline);
             run(source, resharder::firstPass);
             run(source, resharder::secondPass);
             Result result = resharder.finish();
@@ -107,6 +130,9 @@ public final class Resharder {
     private void firstPass(int shard, RowKind kind, byte[] key, byte[] value) {
         switch (kind) {
             case SESSION -> sessions.copy(shard, key, value);
+            case EVICTED_SESSION -> evicted.rememberSession(shard, EvictedRow.decode(value));
+            case EVICTED_TOTALS -> evicted.rememberTotals(shard, EvictedTotals.decode(value));
+            case BROADCAST -> broadcasts.remember(key, value);
             case BLOCK -> queues.rememberBlock(key, value);
             case INBOUND -> exchanges.rememberPublisher(key);
             case RETAINED -> copyRetained(Rows.decodeRetained(value));
@@ -126,7 +152,7 @@ public final class Resharder {
             case QUEUE_STATE -> withNewKey(key, value, this::copyQueueState);
             case INBOUND -> withNewKey(key, value, exchanges::copyInbound);
             case ORIGIN -> exchanges.copyOrigin(shard, key, value);
-            case SESSION, BLOCK, RETAINED, METADATA, DERIVED, UNKNOWN -> {}
+            default -> {} // copied in the first pass
         }
     }
 
@@ -161,8 +187,11 @@ public final class Resharder {
     }
 
     private Result finish() {
+        evicted.finish();
         var _ = metadata.finish(target.batch());
         return new Result(
-                sessions.finish(), Arrays.stream(retained).mapToLong(Totals::messages).sum());
+                sessions.finish(),
+                sessions.inHeap(),
+                Arrays.stream(retained).mapToLong(Totals::messages).sum());
     }
 }

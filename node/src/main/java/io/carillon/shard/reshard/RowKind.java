@@ -2,6 +2,7 @@ package io.carillon.shard.reshard;
 
 import io.carillon.metadata.store.MetadataLayout;
 import io.carillon.metadata.store.MetadataResharder;
+import io.carillon.shard.store.EvictedKeys;
 import io.carillon.shard.store.Keys;
 import io.carillon.storage.Space;
 import java.nio.ByteBuffer;
@@ -18,6 +19,9 @@ enum RowKind {
     ORIGIN,
     RETAINED,
     METADATA,
+    EVICTED_SESSION,
+    EVICTED_TOTALS,
+    BROADCAST,
     /** Counters, totals and indexes, which follow from the other rows. */
     DERIVED,
     UNKNOWN;
@@ -49,7 +53,13 @@ enum RowKind {
         if (MetadataLayout.owns(key)) {
             return METADATA.onlyIf(MetadataResharder.knows(key));
         }
-        return DERIVED.onlyIf(key.length == 2 || Arrays.equals(key, Keys.blockMark(shard)));
+        return switch (EvictedKeys.kindOf(key)) {
+            case EvictedKeys.SESSION -> EVICTED_SESSION;
+            case EvictedKeys.TOTALS -> EVICTED_TOTALS;
+            case EvictedKeys.BROADCAST -> BROADCAST;
+            case EvictedKeys.FILTER, EvictedKeys.PAGE, EvictedKeys.EXPIRY -> DERIVED;
+            default -> DERIVED.onlyIf(key.length == 2 || Arrays.equals(key, Keys.blockMark(shard)));
+        };
     }
 
     private RowKind onlyIf(boolean keyFits) {

@@ -20,6 +20,7 @@ final class SessionCopier {
     private final BufferedStore scratch;
     private final long[] counts;
     private long persistent;
+    private long inHeap;
 
     SessionCopier(BufferedStore target, BufferedStore scratch, int shards) {
         this.target = target;
@@ -29,9 +30,16 @@ final class SessionCopier {
 
     void copy(int oldShard, byte[] key, byte[] value) {
         SessionRow old = Rows.decodeSession(Keys.numberOf(key), value);
-        if (!old.durable() && !old.hasWill()) {
-            return; // it only fences a connection to the old cluster
+        if (old.durable()
+                || old.hasWill()) { // other rows only fence connections to the old cluster
+            SessionRow row = relocate(oldShard, old);
+            target.batch().put(Spaces.SESSIONS, Keys.of(row.session()), Rows.encode(row));
+            inHeap++;
         }
+    }
+
+    /** Gives a session its new number. */
+    SessionRow relocate(int oldShard, SessionRow old) {
         String sinkQueue = DeadLetterSession.queueOf(old.clientId());
         String clientId =
                 sinkQueue == null
@@ -55,8 +63,7 @@ final class SessionCopier {
                         old.detachedAtMillis(),
                         old.will(),
                         old.sentSeq());
-        target.batch().put(Spaces.SESSIONS, Keys.of(number), Rows.encode(row));
-        scratch.putNumber(NUMBERS, key, number);
+        scratch.putNumber(NUMBERS, Keys.of(old.session()), number);
         if (old.hasWill()) {
             scratch.putNumber(
                     NUMBERS,
@@ -64,6 +71,11 @@ final class SessionCopier {
                     Wills.originOf(shard, attachment));
         }
         persistent += old.durable() ? 1 : 0;
+        return row;
+    }
+
+    long inHeap() {
+        return inHeap;
     }
 
     /** 0 if the backup has no such session or will. */

@@ -33,7 +33,7 @@ public final class Keys {
         return ByteBuffer.allocate(8).putLong(number).array();
     }
 
-    static byte[] of(long session, long place) {
+    public static byte[] of(long session, long place) {
         return ByteBuffer.allocate(16).putLong(session).putLong(place).array();
     }
 

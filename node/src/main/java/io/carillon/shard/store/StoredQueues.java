@@ -255,6 +255,21 @@ public final class StoredQueues implements QueueStore {
     public End end(long session) {
         SessionQueue queue = of(session);
         makeReadable(queue, Long.MAX_VALUE);
+        return end(store, queue);
+    }
+
+    /** The end of a queue in a store that no leader uses. */
+    public static End end(StoreView store, long session) {
+        return end(store, load(store, session));
+    }
+
+    private static SessionQueue load(StoreView store, long session) {
+        byte[] state = store.get(Spaces.QUEUE_STATES, Keys.of(session));
+        return new SessionQueue(
+                session, state == null ? QueueState.NEW : ChunkRows.decodeState(state));
+    }
+
+    private static End end(StoreView store, SessionQueue queue) {
         ChunkCursor.Row last = ChunkCursor.last(store, queue);
         if (last == null) {
             return new End(queue.doneEnd(), 0, 0);
@@ -290,9 +305,7 @@ public final class StoredQueues implements QueueStore {
         if (known != null) {
             return known;
         }
-        byte[] value = store.get(Spaces.QUEUE_STATES, Keys.of(session));
-        QueueState state = value == null ? QueueState.NEW : ChunkRows.decodeState(value);
-        SessionQueue queue = new SessionQueue(session, state);
+        SessionQueue queue = load(store, session);
         sessions.put(session, queue);
         return queue;
     }

@@ -1,33 +1,37 @@
 package io.carillon.admin.backup;
 
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import io.carillon.storage.Batch;
-import java.nio.file.Files;
-import java.io.IOException;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.carillon.storage.Store;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.api.v1.BackupManifest;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Batch;
+import io.carillon.storage.Store;
+import io.carillon.storage.memory.MemoryStore;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
-import java.io.ByteArrayOutputStream;
-import io.carillon.shard.store.Keys;
-import java.util.List;
-import java.util.Arrays;
-import io.carillon.storage.memory.MemoryStore;
-import io.carillon.shard.store.Spaces;
-import java.nio.file.Path;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import io.carillon.api.v1.BackupManifest;
+
 /** A damaged backup file is rejected with an IOException, and never yields other rows. */
 class BackupFileFuzzTest {
     private static final byte[] VALUE = {1, 2, 3};
 
     static Stream<byte[]> files() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (Store store = new MemoryStore(Spaces.all()); Batch batch = store.newBatch();
-                BackupWriter writer = new BackupWriter(bytes, BackupManifest.getDefaultInstance())) {
+        try (Store store = new MemoryStore(Spaces.all());
+                Batch batch = store.newBatch();
+                BackupWriter writer =
+                        new BackupWriter(bytes, BackupManifest.getDefaultInstance())) {
             batch.put(Spaces.SESSIONS, Keys.of(1), VALUE);
             store.write(batch);
             try (SnapshotStream shard = new SnapshotStream(store, 0)) {

@@ -1,19 +1,21 @@
 package io.carillon.admin.rebalance;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import java.util.HashMap;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.TreeMap;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.carillon.api.Refused;
 import io.carillon.api.v1.RebalanceProgress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class RebalancerTest {
     /** Nodes behind a load balancer, in simulated time. */
     private static final class Nodes implements Rebalancer.Cluster {
@@ -85,10 +87,11 @@ class RebalancerTest {
 
     @Test
     void itStopsWhenANodeFails() {
-        nodes.balancer = _ -> {
-            nodes.counts.remove("c");
-            return "a";
-        };
+        nodes.balancer =
+                _ -> {
+                    nodes.counts.remove("c");
+                    return "a";
+                };
         String message = assertThrows(Refused.class, () -> rebalancer.run(false)).getMessage();
         assertTrue(message.contains("changed to [a, b]"), message);
     }

@@ -1,17 +1,22 @@
 package io.carillon.peers.retained;
 
-import org.junit.jupiter.params.provider.MethodSource;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.testing.Cost;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.stream.Stream;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.BitSet;
-import io.carillon.testing.Cost;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import com.code_intelligence.jazzer.junit.FuzzTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 /** Any bytes decode to a probe that survives a round trip, or are rejected. */
 class ProbeCodecFuzzTest {
     static Stream<byte[]> probes() {
-        return Stream.of(ProbeCodec.encodeRequest(new long[] {-1, 7}), ProbeCodec.encodeResponse(Map.of(3, BitSet.valueOf(new long[] {5}), 255, new BitSet())));
+        return Stream.of(
+                ProbeCodec.encodeRequest(new long[] {-1, 7}),
+                ProbeCodec.encodeResponse(
+                        Map.of(3, BitSet.valueOf(new long[] {5}), 255, new BitSet())));
     }
 
     @MethodSource("probes")

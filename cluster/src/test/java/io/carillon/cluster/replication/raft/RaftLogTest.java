@@ -492,18 +492,18 @@ class RaftLogTest {
         }
     }
 
-@Test
-void aLogThatWasWrittenUnderAHigherLimitOpensWhole() {
-TestGroup.Node leader = trio.leader();
-for (int i = 0; i < 2_000; i++) {
-leader.append("record " + i);
-trio.pass(1);
-}
-trio.settings = TestGroup.cutOften();
-trio.nodes.forEach(TestGroup.Node::restart);
+    @Test
+    void aLogThatWasWrittenUnderAHigherLimitOpensWhole() {
+        TestGroup.Node leader = trio.leader();
+        for (int i = 0; i < 2_000; i++) {
+            leader.append("record " + i);
+            trio.pass(1);
+        }
+        trio.settings = TestGroup.cutOften();
+        trio.nodes.forEach(TestGroup.Node::restart);
 
-trio.leader().append("later");
-trio.pass(1_000);
-trio.nodes.forEach(node -> assertTrue(node.has("record 1999") && node.has("later")));
-}
+        trio.leader().append("later");
+        trio.pass(1_000);
+        trio.nodes.forEach(node -> assertTrue(node.has("record 1999") && node.has("later")));
+    }
 }

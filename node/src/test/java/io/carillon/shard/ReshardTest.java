@@ -1,0 +1,255 @@
+package io.carillon.shard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.cluster.replication.raft.store.StateRows;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.record.Queued;
+import io.carillon.record.RejectedMessage;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.reshard.Resharder;
+import io.carillon.storage.Batch;
+import io.carillon.storage.Space;
+import io.carillon.storage.StorageException;
+import io.carillon.storage.memory.MemoryStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Clients find their state after it was copied into another number of shards. */
+@ParameterizedClass
+@CsvSource({"4, 16", "4, 4", "6, 4", "3, 7", "4, 1"})
+class ReshardTest {
+    private static final int DEVICES = 80;
+
+    private final int oldShards;
+    private final int newShards;
+    private TestNode node;
+
+    ReshardTest(int oldShards, int newShards) {
+        this.oldShards = oldShards;
+        this.newShards = newShards;
+        this.node = TestNode.start(oldShards, TestNode.SETTINGS);
+    }
+
+    @AfterEach
+    void nothingFailedOnALoop() {
+        node.assertHealthy();
+    }
+
+    @Test
+    void sharedMessagesAreDeliveredAndThenFreed() throws IOException {
+        subscribeDevices();
+        node.publish("all", "before", QoS.AT_LEAST_ONCE);
+        node.publishRetained("status", "on", QoS.AT_LEAST_ONCE);
+        reshard();
+        TestClient newcomer =
+                TestClient.durable(node, "new").subscribe("status/#", QoS.AT_LEAST_ONCE);
+        assertEquals(List.of("status=on"), received(newcomer));
+        newcomer.endSession();
+        node.publishRetained("status", "", QoS.AT_LEAST_ONCE);
+        node.publish("all", "after", QoS.AT_LEAST_ONCE);
+
+        assertDevicesReceive("all=before", "all=after");
+        node.assertEmptyStore();
+    }
+
+    @Test
+    void evictedSessionsStayEvictedAndGetPendingBroadcastsOnce() throws IOException {
+        evictDevices();
+        node.publish("all", "queued", QoS.AT_LEAST_ONCE);
+        node.advanceSeconds(5);
+        node.publish("all", "half done", QoS.AT_LEAST_ONCE);
+        node.run();
+        node.clock.advanceMillis(400); // one slice of the fan-out
+        node.run();
+        node.publish("all", "pending", QoS.EXACTLY_ONCE);
+        node.run();
+        assertEquals(2L * oldShards, node.metrics.broadcastsPending.get());
+
+        assertEquals(new Resharder.Result(DEVICES, 0, 0), reshard());
+        assertEquals(DEVICES, node.metrics.sessionsEvicted.get());
+        assertEquals(3 * DEVICES, node.metrics.queuedMessages.get());
+        node.publish("all", "after", QoS.AT_LEAST_ONCE);
+
+        assertDevicesReceive("all=queued", "all=half done", "all=pending", "all=after");
+        node.advanceSeconds(5);
+        node.assertEmptyStore();
+    }
+
+    @Test
+    void evictedSessionsStillExpire() throws IOException {
+        evictDevices();
+        reshard();
+        node.advanceSeconds(3_500);
+        assertEquals(DEVICES, node.metrics.sessions.get());
+        node.advanceSeconds(200);
+        node.assertEmptyStore();
+    }
+
+    @Test
+    void aRetransmissionAtQos2IsNotQueuedAgain() throws IOException {
+        subscribeDevices();
+        TestClient.durable(node, "member").subscribe("$share/g/all", QoS.EXACTLY_ONCE).vanish();
+        TestClient.durable(node, "p").send(exactlyOnce(1, "open", false));
+        reshard();
+        TestClient publisher = TestClient.durable(node, "p");
+        publisher.send(exactlyOnce(1, "open", true), exactlyOnce(2, "new", true));
+
+        assertEquals(List.of("pubrec #1", "pubrec #2"), publisher.take());
+        assertDevicesReceive("all=open", "all=new");
+        assertEquals(List.of("all=open", "all=new"), received(TestClient.durable(node, "member")));
+    }
+
+    @Test
+    void aPublisherWhoseSnapshotIsOlderLosesNoNewMessage() throws IOException {
+        subscribeDevices();
+        TestClient publisher = TestClient.durable(node, "p");
+        publisher.send(exactlyOnce(1, "open", false));
+        List<byte[]> earlier = snapshot();
+        publisher.send(exactlyOnce(2, "between", false));
+        List<byte[]> mixed = snapshot();
+        mixed.set(node.shards.number("p"), earlier.get(node.shards.number("p")));
+        restore(mixed);
+
+        TestClient.durable(node, "p").send(exactlyOnce(3, "new", true));
+        node.run();
+        for (int i = 0; i < DEVICES; i++) {
+            assertEquals("all=new", received(TestClient.durable(node, "d" + i)).getLast());
+        }
+    }
+
+    @Test
+    void willsOfConnectedClientsArePublishedOnce() throws IOException {
+        TestClient.durable(node, "watcher").subscribe("will", QoS.EXACTLY_ONCE).vanish();
+        for (int i = 0; i < DEVICES; i++) {
+            TestClient.Options options =
+                    i % 2 == 0 ? TestClient.Options.DURABLE : TestClient.Options.TRANSIENT;
+            TestClient.connect(node, "d" + i, options.will("will", "gone", 0));
+        }
+        reshard();
+        assertEquals(
+                Collections.nCopies(DEVICES, "will=gone"),
+                received(TestClient.durable(node, "watcher")));
+    }
+
+    @Test
+    void deadLettersFollowTheirSink() throws IOException {
+        SinkSession sink = TestSinks.session("s");
+        TestSinks.enrol(node, sink, "a");
+        node.publish("a", "bad", QoS.AT_LEAST_ONCE);
+        node.publish("a", "good", QoS.AT_LEAST_ONCE);
+        Queued bad = TestSinks.read(node, sink).getFirst();
+        List<DeadLetterQueues.Move> moves =
+                List.of(
+                        new DeadLetterQueues.Move(
+                                bad, new RejectedMessage(bad.message(), 1, "why").encode()));
+        TestSinks.result(node, new SinkQueues(node.shards).deadLetters().add(sink, moves));
+        reshard();
+
+        assertEquals(1, TestSinks.read(node, sink).getFirst().seq());
+        TestSinks.result(node, new SinkQueues(node.shards).deadLetters().replay(sink, 0, 1));
+        assertEquals(List.of("good", "bad"), TestSinks.drain(node, sink));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "counters, 00007a, unknown kind",
+        "counters, 00006d3f, unknown kind",
+        "counters, 0000653f, unknown kind",
+        "sessions, 000001, unknown kind",
+        "sessions, 0000000000000001, format 99"
+    })
+    void anUnknownRowFailsAndIsNamed(String space, String key, String cause) {
+        try (Batch batch = node.memory.newBatch()) {
+            batch.put(new Space(space), HexFormat.of().parseHex(key), new byte[] {99});
+            node.memory.write(batch);
+        }
+        String message = assertThrows(StorageException.class, this::reshard).getMessage();
+        assertTrue(message.contains(space + "/" + key) && message.contains(cause), message);
+    }
+
+    private void evictDevices() {
+        node = TestNode.start(oldShards, TestNode.evicting(TestNode.SETTINGS, 0));
+        subscribeDevices();
+        node.advanceSeconds(5);
+    }
+
+    private void subscribeDevices() {
+        for (int i = 0; i < DEVICES; i++) {
+            TestClient.durable(node, "d" + i).subscribe("all", QoS.EXACTLY_ONCE).vanish();
+        }
+    }
+
+    private void assertDevicesReceive(String... messages) {
+        for (int i = 0; i < DEVICES; i++) {
+            TestClient device = TestClient.durable(node, "d" + i);
+            assertTrue(device.sessionPresent());
+            assertEquals(List.of(messages), received(device));
+            device.endSession();
+        }
+    }
+
+    private static List<String> received(TestClient client) {
+        return client.takeAndAcknowledge().stream()
+                .filter(text -> text.startsWith("publish "))
+                .map(text -> text.replaceAll("^publish | q\\d.*", ""))
+                .toList();
+    }
+
+    private static Publish exactlyOnce(int packetId, String payload, boolean dup) {
+        return new Publish(
+                TestNode.message("all", payload), QoS.EXACTLY_ONCE, false, dup, packetId);
+    }
+
+    private Resharder.Result reshard() throws IOException {
+        return restore(snapshot());
+    }
+
+    /** The rows of each shard. */
+    private List<byte[]> snapshot() {
+        node.run();
+        List<byte[]> shards = new ArrayList<>();
+        for (int i = 0; i < oldShards; i++) {
+            try (StateRows rows = new StateRows(node.memory, node.shards.shard(i).ranges())) {
+                shards.add(rows.next(1 << 20));
+            }
+        }
+        return shards;
+    }
+
+    private record Snapshot(List<byte[]> parts) implements Resharder.Source {
+        @Override
+        public int shards() {
+            return parts.size();
+        }
+
+        @Override
+        public void read(int shard, StateRows.Visitor rows) {
+            StateRows.forEach(parts.get(shard), rows);
+        }
+    }
+
+    private Resharder.Result restore(List<byte[]> shards) throws IOException {
+        MemoryStore target = new MemoryStore(TestNode.spaces());
+        Resharder.Result result =
+                Resharder.copy(
+                        new Snapshot(shards),
+                        target,
+                        newShards,
+                        true,
+                        new MemoryStore(Resharder.SCRATCH_SPACES));
+        node = node.on(target, newShards);
+        return result;
+    }
+}
