@@ -1,5 +1,7 @@
 package io.carillon.check;
 
+import io.carillon.check.access.AccessAdmin;
+import io.carillon.check.access.AccessWorkload;
 import io.carillon.check.fleet.Fleet;
 import io.carillon.check.history.Event;
 import io.carillon.check.history.HistoryFile;
@@ -60,6 +62,7 @@ final class Check {
     private @Nullable Nodes own;
 
     private @Nullable SinkService sink;
+    private @Nullable AccessAdmin accessAdmin;
 
     /** Tells this run's topics from those that are on a broker already. */
     private final String run =
@@ -115,6 +118,10 @@ final class Check {
             sink = new SinkService(lan == null ? "127.0.0.1" : lan.ownAddress(), run);
             settings.addAll(sink.settings());
         }
+        if (!options.noRevocations) {
+            accessAdmin = new AccessAdmin(options.work);
+            settings.addAll(accessAdmin.settings());
+        }
         settings.addAll(options.settings);
         NodeSpec spec =
                 new NodeSpec(
@@ -167,22 +174,19 @@ final class Check {
                     PROGRESS_SECONDS,
                     TimeUnit.SECONDS);
             load.startTraffic();
-            injectFaults(context, target);
-            log("waiting for traffic to settle");
             long settleMillis = TimeUnit.SECONDS.toMillis(options.settleSeconds);
-            if (fleet != null) {
-                // First, so that the other clients' messages do not wait behind its backlog.
-                fleet.stopTraffic();
-                context.record(fleet.settle(settleMillis));
-            }
-            if (!load.settle(settleMillis)) {
-                log("traffic has not settled; still waiting: " + load.waiting());
-            }
-            if (!RetainedProbe.queryAllNodes(context, plans, settleMillis)) {
-                log("some nodes did not return their retained messages");
-            }
-            if (sink != null) {
-                sink.settle(settleMillis);
+            try (AccessWorkload access =
+                    accessAdmin == null
+                            ? null
+                            : AccessWorkload.start(context, accessAdmin, Check::log)) {
+                injectFaults(context, target);
+                if (access != null) {
+                    access.finish();
+                }
+                settle(context, plans, load, fleet, settleMillis);
+                if (access != null) {
+                    access.settle(settleMillis);
+                }
             }
             load.end();
             boolean fleetDeleted = fleet == null || delete(fleet);
@@ -190,6 +194,30 @@ final class Check {
                 drain(context, plans, usage, settleMillis);
             }
             clock.shutdownNow();
+        }
+    }
+
+    private void settle(
+            LoadContext context,
+            List<ClientPlan> plans,
+            Load load,
+            @Nullable Fleet fleet,
+            long settleMillis)
+            throws InterruptedException {
+        log("waiting for traffic to settle");
+        if (fleet != null) {
+            // First, so that the other clients' messages do not wait behind its backlog.
+            fleet.stopTraffic();
+            context.record(fleet.settle(settleMillis));
+        }
+        if (!load.settle(settleMillis)) {
+            log("traffic has not settled; still waiting: " + load.waiting());
+        }
+        if (!RetainedProbe.queryAllNodes(context, plans, settleMillis)) {
+            log("some nodes did not return their retained messages");
+        }
+        if (sink != null) {
+            sink.settle(settleMillis);
         }
     }
 

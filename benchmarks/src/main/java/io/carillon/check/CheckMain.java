@@ -173,6 +173,7 @@ public final class CheckMain implements Callable<Integer> {
         settings.put("fleetMessages", options.fleet.messages());
         settings.put("fleetRate", options.fleet.rate());
         settings.put("busyMachine", options.busyMachine);
+        settings.put("noRevocations", options.noRevocations);
         settings.put("set", options.settings);
         settings.put("carillon", options.program.toString());
         Path other = options.otherProgram;

@@ -112,6 +112,11 @@ final class CheckOptions {
     @Option(names = "--no-shared", description = "the brokers have no shared subscriptions")
     boolean noShared;
 
+    @Option(
+            names = "--no-revocations",
+            description = "does not revoke users and ACL rules during the run")
+    boolean noRevocations;
+
     @Option(names = "--sink", description = "also checks an HTTP sink against a built-in endpoint")
     boolean sink;
 

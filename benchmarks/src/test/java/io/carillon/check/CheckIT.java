@@ -36,5 +36,12 @@ final class CheckIT {
         CheckProgram.Ended ended = CheckProgram.run(folder, OPTIONS);
         System.out.println(ended.output());
         assertEquals(0, ended.exit(), ended.output());
+        assertEquals(
+                1,
+                ended.output()
+                        .lines()
+                        .filter(line -> line.matches("revoked access .* kept"))
+                        .count(),
+                ended.output());
     }
 }

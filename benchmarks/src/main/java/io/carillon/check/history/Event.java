@@ -183,6 +183,29 @@ public sealed interface Event {
     /** The sink's web service has got a message. */
     record PassedOn(long nanos, int message) implements Event {}
 
+    /** The admin API acknowledged a revocation. The user never gets that access back. */
+    record AccessRevoked(long nanos, String user, Revocation kind) implements Event {
+        /** How long nodes may still accept what was revoked. */
+        public static final long GRACE_NANOS = 5_000_000_000L;
+    }
+
+    /**
+     * A user's credential or permission was tried on a node.
+     *
+     * @param established on a connection from before the revocation
+     */
+    record AccessProbed(
+            long nanos,
+            long sentNanos,
+            int node,
+            String user,
+            boolean established,
+            ProbeOutcome outcome)
+            implements Event {}
+
+    /** Probing has ended, with this node among the members. */
+    record ProbingEnded(long nanos, int node) implements Event {}
+
     /** The run goes over to its next part. */
     record PhaseBegan(long nanos, Phase phase) implements Event {}
 }

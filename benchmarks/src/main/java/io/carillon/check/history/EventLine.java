@@ -90,13 +90,13 @@ final class EventLine {
         if (type == boolean.class) {
             return Boolean.parseBoolean(word);
         }
-        if (type == CloseReason.class) {
-            return CloseReason.valueOf(word);
-        }
-        if (type == Resource.class) {
-            return Resource.valueOf(word);
+        if (type.isEnum()) {
+            return Arrays.stream(type.getEnumConstants())
+                    .filter(constant -> ((Enum<?>) constant).name().equals(word))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("unknown value " + word));
         }
         // The same client and topic a million times is one string.
-        return type == Phase.class ? Phase.valueOf(word) : word.intern();
+        return word.intern();
     }
 }

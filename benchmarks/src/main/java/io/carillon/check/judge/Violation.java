@@ -1,6 +1,7 @@
 package io.carillon.check.judge;
 
 import io.carillon.check.history.Event;
+import io.carillon.check.history.ProbeOutcome;
 import java.util.Set;
 
 /**
@@ -33,6 +34,10 @@ public record Violation(
             case Event.OfClient ofClient -> near && clients.contains(ofClient.client());
             case Event.RetainedSeen seen -> messages.contains(seen.message());
             case Event.PassedOn passed -> messages.contains(passed.message());
+            case Event.AccessRevoked revoked -> clients.contains(revoked.user());
+            case Event.AccessProbed probe ->
+                    clients.contains(probe.user()) && probe.outcome() != ProbeOutcome.UNAVAILABLE;
+            case Event.ProbingEnded _ -> false;
             case Event.Held _, Event.SinkOpened _, Event.FleetSettled _ -> near;
             case Event.DeviceWill will ->
                     clients.contains(will.client())

@@ -47,7 +47,7 @@ public final class Brokers {
     }
 
     /** Of one that is or was present. */
-    InetSocketAddress address(int number) {
+    public InetSocketAddress address(int number) {
         InetSocketAddress address = addresses.get(number);
         if (address == null) {
             throw new IllegalArgumentException("there never was a broker " + number);

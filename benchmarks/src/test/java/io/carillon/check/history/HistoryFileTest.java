@@ -34,6 +34,9 @@ class HistoryFileTest {
                         new Event.FaultBegan(14, 1, "kill", "kill -9 of node-1"),
                         new Event.FaultEnded(15, 1),
                         new Event.NodeFailed(15, "node-1 is not ready"),
+                        new Event.AccessRevoked(15, "u", Revocation.GROUP_RULE),
+                        new Event.AccessProbed(16, 15, 0, "u", true, ProbeOutcome.DENIED),
+                        new Event.ProbingEnded(16, 0),
                         new Event.RetainedSeen(16, 0, "t/1", -1),
                         new Event.Ended(17, "a", 1, CloseReason.GOODBYE));
         Path file = folder.resolve("history.tsv.gz");
