@@ -299,9 +299,26 @@ final class Check {
                 log(why);
                 String what = why.lines().findFirst().orElse(why);
                 context.record(new Event.NodeFailed(context.nanos(), what));
+                restoreNodes();
+                return;
             }
         }
         TimeUnit.NANOSECONDS.sleep(until - context.nanos());
+    }
+
+    /** Brings back the nodes that a failed fault left down, so that the run can still drain. */
+    private void restoreNodes() {
+        for (ClusterNode node : own == null ? List.<ClusterNode>of() : own.nodes()) {
+            try {
+                if (node.isAlive()) {
+                    node.process().resume();
+                } else {
+                    node.launch();
+                }
+            } catch (HarnessException e) {
+                log(String.valueOf(e.getMessage()));
+            }
+        }
     }
 
     private static void log(String words) {
