@@ -233,7 +233,7 @@ final class AccessRulesIT {
             assertTrue(explanation.getArrives(), explanation::toString);
             assertContains(allowed, explanation.toString());
             assertContains(
-                    "desk may get devices/press-7/up (acl.yaml:13: allow all devices/#)",
+                    "desk may receive devices/press-7/up (acl.yaml:13: allow all devices/#)",
                     explanation.toString());
         }
     }

@@ -55,7 +55,7 @@ final class GrowthIT {
     private static void growToThree(Cluster cluster, LeftBehind left) throws Exception {
         ClusterNode first = cluster.node(0);
         cluster.nodes().forEach(ClusterNode::launch);
-        first.awaitOutput(" gets [");
+        first.awaitOutput(" replicas, adding [");
         first.process().kill9();
         cluster.start().awaitCalm();
         left.check(cluster.nodes());

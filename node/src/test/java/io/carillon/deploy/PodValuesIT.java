@@ -134,7 +134,7 @@ final class PodValuesIT {
 
             String refused = assertThrows(IllegalStateException.class, upgrade::call).getMessage();
             assertTrue(
-                    refused.contains("persistence.enabled is true for the nodes that run"),
+                    refused.contains("persistence.enabled is true for the running nodes"),
                     refused);
         }
     }

@@ -53,7 +53,7 @@ final class ClusterScriptIT {
         assertEquals(3, nodes.size(), output());
 
         nodes.get(1).destroyForcibly();
-        awaitOutput(script, "n2 has ended with status 137");
+        awaitOutput(script, "n2 exited with status 137");
         Path first = folder.resolve("output");
         Files.move(first, folder.resolve("first"));
         Process second = run("--host", host, "--base-dir", "nodes", "--node", "2");
@@ -72,7 +72,7 @@ final class ClusterScriptIT {
                 run("--host", Loopback.host().address(), "--nodes", "2", "--set", "node.nam=x");
         assertEquals(1, exitStatus(script), output());
         assertTrue(output().contains("did you mean node.name?"), output());
-        assertTrue(output().contains("n1 did not start; its log, ./data/n1.log,"), output());
+        assertTrue(output().contains("n1 did not start; the end of its log, ./data/n1.log,"), output());
         assertEquals(List.of(), script.descendants().toList());
     }
 

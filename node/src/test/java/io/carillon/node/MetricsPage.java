@@ -40,13 +40,12 @@ final class MetricsPage {
             """
             # Metrics
 
-            What a node shows at `/metrics` in Prometheus' text format. Nothing is counted for each client or topic,
-            so the number of series does not grow with these. Every series has the label `node`, which is `node.name`.
-            Counters begin at 0 with the process. A histogram also has `_bucket`, `_sum` and `_count`. What has no unit is a
-            number of things, or 1 for yes and 0 for no.
+            Each node serves these metrics at `/metrics` in the Prometheus text format. There are no per-client or per-topic
+            series, so cardinality does not grow with the fleet. Every series has the label `node`, set to `node.name`.
+            Counters reset when the node restarts. Histograms have `_bucket`, `_sum` and `_count` series. A metric without a
+            unit is a count, or a flag that is 1 or 0.
 
-            This page is made from the code by `MetricsPageTest`, which fails when it is stale and says how to make it
-            again. The alerts in `helm/carillon/rules` and the dashboards in `helm/carillon/dashboards` use these names.
+            See [Monitoring](monitoring.md) for alerts and dashboards. `MetricsPageTest` generates this page from the code.
             """;
 
     private static final Pattern OF_CLUSTER =
@@ -97,9 +96,9 @@ final class MetricsPage {
     static String render() {
         Predicate<Family> ofCluster = family -> OF_CLUSTER.matcher(family.name()).matches();
         return INTRODUCTION
-                + section("Of each node", families().stream().filter(ofCluster.negate()))
-                + section("Of a node in a cluster", families().stream().filter(ofCluster))
-                + section("Of Java and the process", ofJava().stream())
+                + section("Node metrics", families().stream().filter(ofCluster.negate()))
+                + section("Cluster metrics", families().stream().filter(ofCluster))
+                + section("JVM and process metrics", ofJava().stream())
                 + "\n"
                 + "`jvm_gc_pause_seconds` and `jvm_gc_concurrent_phase_time_seconds` follow with"
                 + " the first collection.\n";

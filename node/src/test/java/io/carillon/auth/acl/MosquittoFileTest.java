@@ -91,11 +91,11 @@ final class MosquittoFileTest {
         assertEquals(
                 """
                 acl, line 1: a line begins with user, topic or pattern, not with 'rules:'; if the\
-                 file is in YAML, have its name end in .yaml
+                 a YAML file must end in .yaml
                 acl, line 2: the user name is missing; write: user NAME
                 acl, line 3: the topic filter is missing; write: topic [read|write|readwrite|deny] FILTER
                 acl, line 4: access is read, write, readwrite or deny, not 'my'; before a topic with\
-                 spaces it can't be left out
+                 it is required before a topic with spaces
                 acl, line 6: '#' must be the last level and fill it: a#\
                 """,
                 assertThrows(
