@@ -1,37 +1,39 @@
 # Carillon's configuration: every key, commented out, with its default.
 #
-# To change one, remove the # before it and give the value:
+# To change a key, uncomment it, set its value and start the broker with:
 #   bin/carillon --config conf/carillon.yaml
-# Each key is also an option and a variable, and these win over the file:
-#   --set node.dataDir=/var/lib/carillon      wins over
-#   CARILLON_NODE_DATADIR=/var/lib/carillon   wins over this file
-# Durations take ms, s, m, h or d; sizes take KiB, MiB, GiB or TiB, or are bytes.
-# Lists are YAML lists, or have commas; an item of a YAML list may have one of its own.
-# Paths start at the folder in which the broker is started, or with ~/ at your home.
-# To check a file:
+# Each key is also a command-line option and an environment variable:
+#   --set node.dataDir=/var/lib/carillon      overrides the environment and this file
+#   CARILLON_NODE_DATADIR=/var/lib/carillon   overrides this file
+# Durations take ms, s, m, h or d. Sizes are bytes, or take KiB, MiB, GiB or TiB.
+# Lists are YAML lists or comma-separated; use a YAML list if an item contains a comma.
+# Paths are relative to the working directory; ~/ is your home directory.
+# To validate a file:
 #   bin/carillon --config conf/carillon.yaml --check
 
 # This node.
 node:
-  # Name of this node; without it the name of the host
+  # Node name; defaults to the host name
   #name: node-1
-  # Folder of sessions, queues and retained messages; made if it isn't there
+  # Data directory for sessions, queues and retained messages; created if missing
   #dataDir: ./data
-  # How long a node that stops or is drained lets clients in while load balancers notice that it is not ready; part of node.shutdownTimeout
+  # How long a stopping or draining node keeps accepting clients while load balancers detect that it is not ready; counts toward node.shutdownTimeout
   #shutdownDelay: 0
-  # Longest time from SIGTERM to the end of the process
+  # Time limit for a graceful shutdown, from SIGTERM to exit
   #shutdownTimeout: 30s
-  # Threads that serve connections; 0: one for each processor
+  # Event loop threads for client connections; 0 for one per CPU core
   #eventLoops: 0
-  # How sockets of clients are served: auto (epoll, or nio without it), epoll, io_uring or nio
+  # I/O transport for client sockets: auto (epoll if available, otherwise nio), epoll, io_uring or nio
   #io: auto
+  # Feature level of a new cluster or standalone data directory; default: the latest
+  #initialFeatureLevel: 1
 
-# Where clients connect, by a name of your choice; with none at all the first two.
+# Client listeners, by name. If none is configured, tcp and websocket are the defaults.
 listeners:
   #tcp:
-    # What it speaks: mqtt, mqtts (TLS), ws (WebSocket), wss (WebSocket, TLS), mqttsn (MQTT-SN by UDP) or mqttsns (MQTT-SN, DTLS)
+    # Protocol: mqtt, mqtts (TLS), ws (WebSocket), wss (WebSocket over TLS), mqttsn (MQTT-SN over UDP) or mqttsns (MQTT-SN over DTLS)
     #type: mqtt
-    # HOST:PORT to listen at; 0.0.0.0 or [::] for all addresses, port 0 for a free one
+    # HOST:PORT to listen on; 0.0.0.0 or [::] binds all interfaces, port 0 picks a free port
     #bind: 127.0.0.1:1883
   #websocket:
     #type: ws
@@ -42,23 +44,23 @@ listeners:
     #type: mqtts
     #bind: 0.0.0.0:8883
     #tls:
-      # PEM file of the certificate and its chain; mqtts, wss and mqttsns need it
+      # Server certificate chain (PEM); required for mqtts, wss and mqttsns
       #certificate: server.pem
-      # PEM file of the certificate's private key; mqtts, wss and mqttsns need it
+      # Private key (PEM) of the server certificate; required for mqtts, wss and mqttsns
       #privateKey: server.key
       # Password of the private key, if it is encrypted
       #privateKeyPassword: secret
-      # PEM file of the authorities that sign clients' certificates
+      # CA certificates (PEM) for verifying client certificates
       #clientCa: clients-ca.pem
-      # Client certificates: none, optional or required
+      # Client certificates for mutual TLS (mTLS): none, optional or required
       #clientAuth: none
-      # PEM file of revocation lists, one of each authority; without it none is revoked
+      # Certificate revocation lists (CRLs, PEM), one per CA; if unset, revocation is not checked
       #clientCrl: clients-crl.pem
-      # Versions of TLS that clients may use
+      # Allowed TLS versions
       #protocols: TLSv1.2, TLSv1.3
-      # Cipher suites that clients may use; without it those known as safe
+      # Allowed cipher suites; defaults to a secure set
       #ciphers: TLS_AES_128_GCM_SHA256, TLS_AES_256_GCM_SHA384
-      # Whether devices that ask for short TLS records (RFC 6066, RFC 8449) get them
+      # Honor requests from constrained devices for small TLS records (RFC 6066, RFC 8449)
       #smallRecords: true
   #sensors:
     #type: mqttsn
@@ -67,168 +69,168 @@ listeners:
     #type: mqtt
     #bind: 0.0.0.0:1885
     #proxy:
-      # Addresses or networks of load balancers that say by the PROXY protocol who the client is; nobody else can connect then
+      # Addresses or networks of trusted load balancers that send the PROXY protocol; if set, all other connections are rejected
       #networks: 10.0.0.0/24
-      # Where they end TLS: believe them the name (cn) in the client's certificate
+      # If the load balancer terminates TLS, trust the client certificate's common name (CN) in its PROXY header
       #certificates: false
     #auth:
-      # Replaces auth.allowAnonymous at this listener
+      # Overrides auth.allowAnonymous for this listener
       #allowAnonymous: false
-      # Replaces auth.passwords.file at this listener
+      # Overrides auth.passwords.file for this listener
       #passwordFile: mqtt-users
-      # Replaces auth.certificate.userName at this listener
+      # Overrides auth.certificate.userName for this listener
       #certificateUserName: cn
-      # Replaces auth.userNameAsClientId at this listener
+      # Overrides auth.userNameAsClientId for this listener
       #userNameAsClientId: false
       # Accept the unverified user name of an anonymous client, as Mosquitto does without a password file
       #trustUserName: false
     #acl:
-      # Replaces acl.file at this listener
+      # Overrides acl.file for this listener
       #file: acl.yaml
 
-# Who may connect.
+# Authentication.
 auth:
-  # Who may connect without credentials: true, false, or loopback (this host); false if there is any other way
+  # Accept clients without credentials: true, false, or loopback (from this host only). Defaults to false once an authentication method is configured
   #allowAnonymous: loopback
-  # Client ids that a user may have: any, user (its name), or user-prefix (its name, also with more behind a character like -)
+  # Client IDs that a user may use: any, user (the user name), or user-prefix (the user name, optionally followed by a separator such as - and a suffix)
   #clientId: any
   # Replace each client ID with the user name; anonymous clients are rejected
   #userNameAsClientId: false
   # Reject clients whose ID does not begin with this text
   #clientIdPrefix: plant-
-  # Who gets the session that a client id has: same-user, or any who logs in with it; a session without a user is always for any
+  # Who may take over a client ID's session: same-user or any. Any client may take over an anonymous session
   #takeover: same-user
   passwords:
-    # File of users, lines of USER:HASH, read again when it changes; carillonctl user and mosquitto_passwd write it
+    # Password file with USER:HASH lines, as written by carillonctl user or mosquitto_passwd; reloaded on change
     #file: mqtt-users
-    # Wrong passwords a minute for a user at one address, also at auth.http, after which none is looked at of who guesses; ten times as many for an address, or a user, in all
+    # Brute-force protection: failed logins per minute for one user from one address, including via auth.http, before attempts are rejected unchecked. The total per address or per user is ten times this
     #failuresMax: 10
   certificate:
-    # User name by client certificate: cn, dn, san-dns, san-email, san-uri; none if a password is needed too
+    # Client certificate field to use as the user name: cn, dn, san-dns, san-email or san-uri; none to also require a password
     #userName: cn
-    # Client id that a certificate is for: one of the same; none for any
+    # Client certificate field that the client ID must match: cn, dn, san-dns, san-email or san-uri; none allows any ID
     #clientId: none
   jwt:
-    # Public keys of who makes tokens: URL or file of a key set (JWKS), or a PEM file
+    # The token issuer's public keys: a JWKS URL, a JWKS file or a PEM file
     #keys: https://login.example.org/keys
-    # PEM file of who signs that URL's certificate; without it those that Java knows
+    # CA certificates (PEM) for the JWKS URL; defaults to the Java trust store
     #keysCa: issuer-ca.pem
-    # Time until that URL is read again; a key that is missing is looked for at once
+    # JWKS refresh interval; an unknown key triggers an immediate refresh
     #keysRefresh: 10m
-    # File of the secret for HS256, HS384 and HS512, without its line end
+    # File containing the secret for HS256, HS384 and HS512; a trailing newline is ignored
     #secretFile: issuer-secret
-    # Signatures that are accepted; all others are refused
+    # Accepted signature algorithms
     #algorithms: ES256, RS256, HS256
-    # Who has to have made the token (iss)
+    # Required issuer (iss claim)
     #issuer: https://login.example.org
-    # Whom the token has to be for (aud); one of these is enough
+    # Accepted audiences (aud claim); a token must match at least one
     #audience: mqtt
-    # How far the issuer's clock may be from this node's
+    # Tolerated clock skew between the issuer and this node
     #clockSkew: 30s
-    # Claim of the user name
+    # Claim that contains the user name
     #userClaim: sub
-    # Claim of the only client id that a token is for
+    # Claim that restricts the token to one client ID
     #clientIdClaim: client_id
-    # Claim of the user's groups; a dot leads into an object
+    # Claim that contains the user's groups; use dots for nested claims
     #groupsClaim: realm_access.roles
-    # Claim of the only topics to publish to; a token without it may publish nothing
+    # Claim that lists the topics a client may publish to; a token without it cannot publish
     #publishClaim: mqtt.publish
-    # Claim of the only topics to subscribe to; likewise
+    # Claim that lists the topics a client may subscribe to; a token without it cannot subscribe
     #subscribeClaim: mqtt.subscribe
   http:
-    # URL that is asked about clients that no other check knows, by POST with JSON
+    # Authentication webhook: receives a JSON POST for clients that no other method recognizes
     #url: https://accounts.example.org/mqtt
-    # PEM file of who signs its certificate; without it those that Java knows
+    # CA certificates (PEM) for the webhook; defaults to the Java trust store
     #ca: accounts-ca.pem
-    # File of one header line to send along, such as Authorization: Bearer ...
+    # File containing one request header, such as Authorization: Bearer ...
     #headerFile: accounts-header
-    # Time for an answer
+    # Webhook request timeout
     #timeout: 3s
-    # Most questions at once; further clients wait
+    # Maximum concurrent webhook requests; further clients wait
     #maxCalls: 64
-    # Time for which an answer holds for the same client and password; off for none
+    # How long a response is cached for the same client and password; off disables the cache
     #cache: 1m
-    # Most answers that are remembered
+    # Maximum number of cached responses
     #maxCacheEntries: 10000
-    # Without an answer: deny, or next (the client is as one that nobody knows)
+    # If the webhook is unavailable: deny, or next (treat the client as unrecognized)
     #noAnswer: deny
 
-# What clients may do.
+# Authorization: the access control list (ACL).
 acl:
-  # File of access rules, read again when it changes: our own if it ends in .yaml, else Mosquitto's acl_file; what it does not allow is forbidden
+  # ACL file, reloaded on change: Carillon's format if it ends in .yaml, otherwise Mosquitto's acl_file format. Anything not allowed is denied
   #file: acl.yaml
   # Evaluate files in Mosquitto's format as it does: grant every subscription and filter at delivery
   #mosquittoSemantics: false
   # Accept a client whose will is not permitted and drop the will, instead of rejecting the client
   #dropDeniedWill: false
 
-# The protocol's limits, for each client unless said otherwise.
+# MQTT limits and features. Limits apply per client unless stated otherwise.
 mqtt:
-  # Most connections at once; further ones are refused
+  # Maximum concurrent connections; further ones are rejected
   #maxConnections: 100000
-  # Most connections from one address; clients behind one router share theirs
+  # Maximum connections per address; clients behind the same NAT share this limit
   #maxConnectionsPerAddress: off
-  # Most connections of one user to this node
+  # Maximum connections per user on this node
   #maxConnectionsPerUser: off
-  # IPv6 addresses that begin with as many equal bits count as one for limits by address; 128 for each by itself
+  # IPv6 prefix length that counts as one address in per-address limits; 128 counts each address separately
   #ipv6PrefixLength: 64
   connectionRate:
-    # Most new connections a second from one address; further ones are closed at once
+    # Rate limit in new connections per second per address; excess connections are closed immediately
     #perAddress: off
-    # How many of these may come at once, as after a failure of a router
+    # Burst size of the connection rate limit, for example for reconnects after a network outage
     #burst: 100
   flapping:
-    # How often one client id may connect within the next; more bans it (carillonctl ban list)
+    # Flapping detection: a client ID that connects more often than this within the window is banned (see carillonctl ban list)
     #connects: off
-    # The time in which that is counted
+    # Time window for flapping detection
     #within: 1m
-    # How long the client id is banned then
+    # Ban duration for a flapping client ID
     #ban: 5m
   overload:
-    # Delay of event loops from which on new clients are refused for a while, and then publishers are not read from
+    # Overload protection: event loop delay at which the node first rejects new clients, then applies backpressure to publishers
     #loopDelay: 5s
-    # The same for how full the heap still is after a collection, in percent
+    # Overload protection: threshold for heap usage after garbage collection, in percent
     #heapPercent: 90
-  # Longest time from the connection to an accepted CONNECT, TLS included
+  # Time limit from opening a connection to an accepted CONNECT, including the TLS handshake
   #connectTimeout: 10s
-  # Largest CONNECT or AUTH, its will included, of a client not yet accepted
+  # Maximum size of a CONNECT or AUTH packet before authentication, including the last will
   #maxConnectSize: 64KiB
-  # Longest keep-alive, and that of clients that ask for none; off for no limit
+  # Maximum keep-alive, also applied to clients that request none; off for no limit
   #keepAliveMax: off
-  # Longest client id, in bytes of UTF-8
+  # Maximum client ID length in UTF-8 bytes
   #clientIdMaxBytes: 1024
-  # Give an id to clients that connect without one
+  # Assign a client ID to clients that connect without one
   #allowEmptyClientId: true
-  # Largest packet that clients may send
+  # Maximum size of a packet from a client
   #maxPacketSize: 1MiB
-  # Longest topic or topic filter, in bytes of UTF-8; 65535 is what MQTT allows
+  # Maximum topic or topic filter length in UTF-8 bytes; MQTT allows up to 65535
   #maxTopicBytes: 4096
-  # Most levels of a topic or topic filter
+  # Maximum levels in a topic or topic filter
   #maxTopicLevels: 128
   # Reject messages whose topic has a control character or a Unicode noncharacter, as Mosquitto does
   #rejectControlCharacters: false
-  # Most user properties of a packet
+  # Maximum user properties per packet
   #maxUserProperties: 64
-  # Refuse payloads that are said to be UTF-8 and aren't
+  # Reject payloads that are marked as UTF-8 (Payload Format Indicator) but are invalid
   #validatePayloadFormat: false
-  # Most unacknowledged QoS 1 and 2 messages from one client
+  # Maximum in-flight QoS 1 and 2 messages from a client (the broker's Receive Maximum)
   #receiveMax: 256
-  # Most unacknowledged QoS 1 and 2 messages to one client
+  # Maximum in-flight QoS 1 and 2 messages to a client
   #maxInflight: 64
-  # The same for a transient session while its client acknowledges promptly, up to 5 per second of keep-alive; where only mqtt.maxInflight is set, that number
+  # In-flight window for a transient (clean) session while its client acknowledges promptly, capped at 5 per second of keep-alive; if only mqtt.maxInflight is set, that value applies
   #maxInflightFast: 1024
-  # Most topic aliases that one client may use
+  # Maximum topic aliases that a client may use
   #topicAliasMax: 32
-  # Most topic aliases towards one client that allows them
+  # Maximum topic aliases that the broker uses toward a client that allows them
   #outboundTopicAliasMax: 32
-  # Longest wait for a message to be stored; then it is not acknowledged
+  # Time limit for storing a message; on timeout it is not acknowledged
   #publishTimeout: 30s
   publishRate:
-    # Most messages a second from one client; it is read from more slowly beyond
+    # Publish rate limit in messages per second per client, enforced by backpressure
     #messages: off
-    # The same in bytes of topic and payload
+    # Publish rate limit in topic and payload bytes per second per client
     #bytes: off
-  # Highest QoS of messages and subscriptions: 0, 1 or 2
+  # Maximum QoS of messages and subscriptions: 0, 1 or 2
   #maxQos: 2
   # Accept topic filters with + or #
   #wildcardSubscriptions: true
@@ -238,247 +240,268 @@ mqtt:
   #queuePrefix: false
   # Accept subscription identifiers
   #subscriptionIdentifiers: true
-  # Longest life of a session whose client is away; never for no limit
+  # Maximum Session Expiry Interval: how long an offline client's session is kept; never for no limit
   #sessionExpiryMax: 7d
-  # Most subscriptions of one client
+  # Maximum subscriptions per client
   #maxSubscriptionsPerClient: 10000
   sessions:
-    # Most bytes of durable sessions, about: ids, wills and filters; then new ones are refused; by default at most half of the heap
+    # Approximate size limit for all durable (persistent) sessions, counting IDs, wills and filters; beyond it new sessions are rejected. Defaults to at most half of the heap
     #maxBytes: 8GiB
-    # The same for the sessions of one user
+    # Approximate size limit for the durable sessions of one user
     #maxBytesPerUser: off
+    # Offline sessions kept in the heap, over all shards; older ones are evicted to disk
+    #offlineInMemory: 8192
   outbound:
-    # Most bytes waiting for one slow client; beyond it QoS 0 messages are dropped; by default less on a small machine
+    # Maximum bytes buffered for a slow consumer before QoS 0 messages are dropped; the default is lower on small machines
     #maxBytes: 1MiB
-    # Longest time that as many bytes may wait; then the client is disconnected
+    # How long a slow consumer's buffer may stay full before it is disconnected
     #slowReaderTimeout: 30s
   queue:
-    # Most messages that wait for one client; they wait on disk
+    # Maximum messages in a client's queue; offline queues are stored on disk
     #maxMessages: 100000
-    # Most bytes that wait for one client
+    # Maximum bytes in a client's queue
     #maxBytes: 64MiB
-    # What a full queue loses: reject-new (the new message) or drop-oldest
+    # Overflow policy for a full queue: reject-new (drop the new message) or drop-oldest
     #policy: reject-new
-    # Queue QoS 0 messages too for clients that are not connected
+    # Also queue QoS 0 messages for offline clients
     #qos0WhileOffline: false
   retained:
-    # Keep retained messages; if not, clients are told and retaining is refused
+    # Support retained messages; if false, CONNACK reports that and retained publishes are rejected
     #enabled: true
-    # Most retained messages; further topics are refused, kept ones may change
+    # Maximum retained messages; at the limit new topics are rejected, but existing ones can be updated
     #maxMessages: 1000000
-    # Most bytes of retained messages, on disk
+    # Maximum total size of retained messages on disk
     #maxBytes: 1GiB
 
-# Clients of listeners of type mqttsn and mqttsns; what holds for others does for them, too.
+# MQTT-SN listeners (mqttsn and mqttsns). The mqtt settings also apply to their clients.
 mqttsn:
-  # What this gateway is called; another number for each one that clients can find
+  # Gateway ID; must be unique among the gateways that clients can discover
   #gatewayId: 1
-  # Largest packet, in one datagram; a message with its topic has to fit into it
+  # Maximum packet size; a message and its topic must fit in one datagram
   #maxMessageSize: 1200
-  # Time until a packet that a client has not answered is sent again
+  # Retransmission interval for unacknowledged packets
   #retryTime: 10s
-  # How often it is sent again until the client counts as lost
+  # Retransmissions before a client is considered lost
   #retries: 4
-  # Topic ids of one client; beyond, the one that was not used for longest goes
+  # Maximum topic IDs per client; the least recently used is evicted
   #maxTopicsPerClient: 256
-  # QoS 0 messages that wait for a client that sleeps or is slow; the oldest go
+  # Maximum QoS 0 messages buffered for a sleeping or slow client; the oldest are dropped
   #heldBytes: 16KiB
-  # Most datagrams a second from one address; further ones are dropped
+  # Rate limit in datagrams per second per address; the excess is dropped
   #datagramRate: off
-  # Topics with ids that all clients know without asking, ID=TOPIC
+  # Predefined topic IDs, as ID=TOPIC
   #predefinedTopics: 1=home/temp, 2=home/door
-  # Users that client ids stand for, CLIENTID=USER: MQTT-SN has no passwords
+  # Maps client IDs to users, as CLIENTID=USER, because MQTT-SN has no passwords
   #users: meter-1=meters, meter-2=meters
-  # User as whom messages of QoS -1 are published, which come from anybody; without one they are dropped
+  # User for QoS -1 messages, which are unauthenticated; if unset they are dropped
   #openPublisher: sensors
   advertise:
-    # Broadcast address at which clients are told of this gateway
+    # Broadcast address for ADVERTISE packets
     #address: 192.168.1.255:1884
-    # Time between two of these
+    # Interval between ADVERTISE packets
     #interval: 15m
 
 # Sessions, queues and retained messages on disk.
 storage:
-  # When writes reach the disk: always (before each acknowledgement), an interval such as 100ms, or os
+  # When to fsync writes: always (before each acknowledgement), at an interval such as 100ms, or os (left to the operating system)
   #fsync: always
-  # Memory for blocks read from disk, outside the Java heap; by default less on a small machine
+  # Off-heap cache for blocks read from disk; the default is lower on small machines
   #blockCache: 64MiB
-  # Memory for writes not yet in a table file, outside the Java heap; by default less on a small machine
+  # Off-heap memory for writes not yet flushed to table files; the default is lower on small machines
   #writeBuffers: 64MiB
-  # With less free disk than this, what must be stored is refused
+  # Minimum free disk space; below it, messages that must be stored are rejected
   #diskFreeMin: 256MiB
-  # Folder of backups, best on the same disk: they share files then; without it backups in node.dataDir
+  # Backup directory; defaults to backups in node.dataDir. On the same file system, backups share files through hard links
   #backupDir: /var/backups/carillon
-  # Start although the log is damaged, without what follows the damage; for one start
+  # Start despite a corrupt write-ahead log, discarding everything after the corruption; set it for one start only
   #salvage: false
 
-# Many nodes that are one broker.
+# Clustering and replication.
 cluster:
-  # Be one broker with other nodes; needs node.name
+  # Run as a cluster node; requires node.name
   #enabled: false
-  # Name of the cluster; nodes of another one are refused
+  # Cluster name; nodes with a different name are rejected
   #name: carillon
-  # Nodes that the cluster has; more than half of them have to be in reach
+  # Number of nodes in the cluster; a quorum (more than half) must be reachable
   #size: 3
-  # Parts of all durable state; fixed once the data folder is made
+  # Number of shards (partitions) of durable state; fixed when the data directory is created
   #shards: 16
-  # Copies of durable state: 3 survive the loss of one node, 5 of two, 1 and 2 of none
+  # Replication factor: 3 tolerates one failed node, 5 tolerates two, 1 and 2 tolerate none
   #replicas: 3
-  # Names of all nodes that found the cluster; without it whoever comes first
+  # Names of all nodes that bootstrap the cluster; defaults to the first nodes that join. Alias: cluster.initialMembers
   #founders: node-1, node-2, node-3
-  # What fails together with this node; copies are kept in different zones
+  # This node's failure domain, such as an availability zone or rack; replicas are spread across zones
   #zone: eu-central-1a
-  # Most bytes a second that this node sends to fill new copies of shards
+  # Maximum bytes per second that this node sends in snapshot transfers to rebuild replicas. Alias: cluster.rebuildBytesPerSecond
   #fillBytesPerSecond: 32MiB
-  # How often the copies of a shard are compared
+  # Interval between consistency checks of a shard's replicas
   #compareEvery: 1h
-  # Longest time that a stopping node hands its shards on; part of node.shutdownTimeout
+  # Time limit for transferring shard leadership at shutdown; counts toward node.shutdownTimeout
   #drainTimeout: 20s
   # How long a node may be unresponsive; election, link and lease timeouts scale with it
   #failureTimeout: 5s
-  # How long clients stay connected once less than the majority is in reach
+  # How long clients stay connected after quorum is lost
   #minorityGrace: 3s
-  # HOST:PORT at which nodes find each other; plain text, so a network of their own
+  # How long a node may be down before its replicas are rebuilt on other nodes; 0 for never
+  #replaceAfter: 0
+  # HOST:PORT for discovery and membership. Unencrypted, so use a private network
   #bind: 127.0.0.1:5701
-  # Where other nodes reach cluster.bind, if not there
+  # Address advertised for cluster.bind, if other nodes must use a different one
   #publicAddress: 10.0.0.1:5701
-  # HOST:PORT for messages between nodes; port 0 for a free one
+  # HOST:PORT for message routing and replication between nodes; port 0 picks a free port
   #peerBind: 127.0.0.1:7701
-  # Where other nodes reach cluster.peerBind, if not there
+  # Address advertised for cluster.peerBind, if other nodes must use a different one
   #peerPublicAddress: 10.0.0.1:7701
-  # How nodes find each other: seeds, dns or kubernetes
+  # Discovery method: seeds, dns or kubernetes
   #discovery: seeds
-  # cluster.bind of nodes to ask, this one's may be among them; for seeds
+  # For seeds discovery: the cluster.bind addresses of nodes to contact; may include this node
   #seeds: 10.0.0.1:5701, 10.0.0.2:5701, 10.0.0.3:5701
   dns:
-    # Name that resolves to the addresses of all nodes, ready or not; for dns
+    # For dns discovery: a name that resolves to all nodes, including those that are not ready
     #name: carillon-nodes.example.org
-    # Port of cluster.bind at all of them; without it that of this node
+    # The cluster.bind port of the discovered nodes; defaults to this node's
     #port: 5701
   kubernetes:
-    # Namespace of the service; for kubernetes
+    # For kubernetes discovery: the Service's namespace
     #namespace: default
-    # Headless service whose endpoints are the nodes; for kubernetes
+    # For kubernetes discovery: the headless Service whose endpoints are the nodes
     #service: carillon-nodes
-    # Port of cluster.bind at all of them; without it that of this node
+    # The cluster.bind port of the discovered nodes; defaults to this node's
     #port: 5701
-    # The Kubernetes API
+    # URL of the Kubernetes API server
     #url: https://kubernetes.default.svc
   tls:
-    # PEM file of this node's certificate and its chain, for cluster.peerBind
+    # This node's certificate chain (PEM) for mutual TLS (mTLS) on cluster.peerBind
     #certificate: node.pem
     # PEM file of the certificate's private key
     #privateKey: node.key
     # Password of the private key, if it is encrypted
     #privateKeyPassword: secret
-    # PEM file of the authority that signs certificates of nodes, and of nothing else
+    # Certificate (PEM) of the CA that signs node certificates; use a dedicated CA. Alias: cluster.tls.ca
     #authority: nodes-ca.pem
 
-# Other brokers, by a name.
+# Limits per user or group, by name; the first match applies. Set the same on all nodes.
+classes:
+  #backends:
+    # Users in this class
+    #users: ingest, billing
+    # Groups whose members are in this class
+    #groups: backends
+    # Replaces mqtt.maxInflight and mqtt.maxInflightFast
+    #maxInflight: 1024
+    #queue:
+      # Replaces mqtt.queue.maxMessages
+      #maxMessages: 10000000
+      # Replaces mqtt.queue.maxBytes
+      #maxBytes: 4GiB
+
+# Bridges to other brokers, by name.
 bridges:
   #plant:
-    # HOST:PORT of the other broker; several are tried in turn
+    # HOST:PORT of the remote broker; multiple addresses are tried in turn
     #remotes: broker-1.example.org:1883, broker-2.example.org:1883
-    # What passes: PATTERN [out|in|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]], as in Mosquitto
+    # Topics to forward: PATTERN [out|in|both [QOS [LOCAL-PREFIX REMOTE-PREFIX]]], as in Mosquitto
     #topics: sensors/# out 1 "" plant-7/, commands/# in 1
-    # Version of MQTT: 5 or 3.1.1, which passes on no properties
+    # MQTT version: 5, or 3.1.1, which does not forward properties
     #protocol: '5'
-    # Client id at the other broker, like no other there; without it CLUSTER-NAME or NODE-NAME
+    # Client ID, unique on the remote broker; defaults to CLUSTER-NAME or NODE-NAME
     #clientId: carillon-plant
-    # User name for it there
+    # User name on the remote broker
     #userName: plant-7
-    # File with the password or token for it there, read at each connection
+    # Password or token at the remote broker
+    #password: secret
+    # File containing the password or token for the remote broker, read on every connect
     #passwordFile: plant-password
-    # Whether both brokers forget what it should get while they are apart
+    # Use clean sessions: neither broker queues messages while the bridge is disconnected
     #cleanStart: false
-    # A connection that is silent for so long is taken for broken soon after
+    # Keep-alive interval for detecting a dead connection
     #keepAlive: 1m
-    # Most unacknowledged QoS 1 and 2 messages each way
+    # Maximum in-flight QoS 1 and 2 messages in each direction
     #maxInflight: 500
     #queue:
-      # Most messages that wait for the other broker, on disk; then mqtt.queue.policy holds
+      # Maximum messages queued on disk for the remote broker before mqtt.queue.policy applies
       #maxMessages: 1000000
-      # Most bytes that wait for the other broker
+      # Maximum bytes queued for the remote broker
       #maxBytes: 1GiB
-    # Longest time until it tries to connect again; the first is a second
+    # Maximum reconnect backoff; the first retry is after one second
     #maxRetryDelay: 1m
-    # Topic here with 1 while it is connected, else 0; without it the one that Mosquitto has
+    # Local topic for the connection state (1 or 0); defaults to the topic that Mosquitto uses
     #stateTopic: $SYS/broker/connection/plant/state
-    # The same for a topic at the other broker; without it there is none
+    # Topic on the remote broker for the connection state; not published by default
     #remoteStateTopic: bridges/plant-7
     #tls:
-      # Whether it connects by TLS; false if absent
+      # Connect over TLS; defaults to false
       #enabled: true
-      # PEM file of who signs that broker's certificate; without it those that Java knows
+      # CA certificates (PEM) for verifying the remote broker; defaults to the Java trust store
       #ca: remote-ca.pem
-      # PEM file of the certificate by which this broker proves itself, with its chain
+      # Client certificate chain (PEM) for mutual TLS (mTLS)
       #certificate: bridge.pem
-      # PEM file of that certificate's private key
+      # Private key (PEM) of the client certificate
       #privateKey: bridge.key
       # Password of the private key, if it is encrypted
       #privateKeyPassword: secret
-      # Whether that broker's certificate has to be for its configured address
+      # Verify that the remote broker's certificate matches its configured host name
       #verifyHost: true
 
-# Where messages are passed on to, by a name. Each has one of postgres, kafka and http.
+# Sinks that forward messages, by name. Each has one target: postgres, kafka or http.
 sinks:
   #history:
-    # Topic filters of the messages that it passes on
+    # Topic filters of the messages to forward
     #topics: sensors/#
-    # Whether a new filter begins with the messages that are retained
+    # Also forward existing retained messages when a filter is added
     #retained: false
-    # Queues that share its topics and are passed on side by side; fixed at its first start
+    # Number of parallel queues, partitioned by topic; fixed when the sink first starts
     #parallel: 1
-    # At a full queue: slow (publishers are held back) or drop (the sink misses messages)
+    # Overflow policy for a full queue: slow (apply backpressure to publishers) or drop (the sink misses messages)
     #whenFull: slow
     #queue:
-      # Most messages that wait in each queue, on disk
+      # Maximum messages per queue, stored on disk
       #maxMessages: 10000000
-      # Most bytes that wait in each queue
+      # Maximum bytes per queue
       #maxBytes: 1GiB
     #batch:
-      # Most messages in one transaction or array
+      # Maximum messages per batch (one transaction or JSON array)
       #maxMessages: 5000
-      # From so many bytes on it takes no more
+      # Size at which a batch is complete
       #maxBytes: 1MiB
-      # How long a message waits for others to go with
+      # How long to wait for more messages before sending a batch
       #maxAge: 20ms
     # Topic to which rejected messages are also published
     #deadLetters: sinks/history/refused
     #deadLetterQueue:
-      # Most rejected messages kept for each queue; then whenFull applies. 0 keeps none
+      # Maximum dead letters per queue before whenFull applies; 0 keeps none
       #maxMessages: 1000000
       # Size at which a dead-letter queue is full
       #maxBytes: 256MiB
-    # Longest wait for an answer of the target
+    # Timeout for requests to the target
     #timeout: 30s
-    # Longest time until it tries again; the first is a second
+    # Maximum retry backoff; the first retry is after one second
     #maxRetryDelay: 30s
     # User name at the target
     #user: carillon
-    # Its password or token; better given by the environment
+    # Password or token for the target; prefer an environment variable or passwordFile
     #password: secret
-    # File with it instead, read at each connection
+    # File containing the password or token, read on every connect
     #passwordFile: history-password
     #tls:
-      # Whether it connects by TLS; false if absent
+      # Connect over TLS; defaults to false
       #enabled: true
-      # PEM file of who signs the target's certificate; without it those that Java knows
+      # CA certificates (PEM) for verifying the target; defaults to the Java trust store
       #ca: remote-ca.pem
-      # PEM file of the certificate by which this broker proves itself, with its chain
+      # Client certificate chain (PEM) for mutual TLS (mTLS)
       #certificate: sink.pem
-      # PEM file of that certificate's private key
+      # Private key (PEM) of the client certificate
       #privateKey: sink.key
       # Password of the private key, if it is encrypted
       #privateKeyPassword: secret
-      # Whether the target's certificate has to be for its configured address
+      # Verify that the target's certificate matches its configured host name
       #verifyHost: true
     #postgres:
-      # The database; options of PostgreSQL's JDBC driver may follow a ?
+      # Database URL; PostgreSQL JDBC driver options may follow a ?
       #url: postgresql://carillon@localhost:5432/iot
-      # The table; without columns it is made if it isn't there
+      # Target table; created if missing, unless columns is set
       #table: mqtt_messages
-      # Templates by the columns of a table of yours
+      # Templates for the columns of an existing table, by column name
       #columns: time=${time}, device=${client}, celsius=${payload.temperature}
       # Upsert: a message replaces the row with the same values in these columns
       #keyColumns: device
@@ -489,62 +512,64 @@ sinks:
   #stream:
     #topics: sensors/#
     #kafka:
-      # HOST:PORT of some of Kafka's brokers
+      # Kafka bootstrap servers, as HOST:PORT
       #servers: kafka-1:9092, kafka-2:9092
-      # Template of a record's topic
+      # Template for the Kafka topic
       #topic: mqtt
-      # Template of its key, which chooses the partition
+      # Template for the record key, which determines the partition
       #key: '${topic}'
-      # Template of its value
+      # Template for the record value
       #value: '${payload}'
       # Whether clearing a retained message writes a tombstone (a null value)
       #tombstones: true
-      # Templates of its headers, by name
+      # Templates for record headers, by name
       #headers: client=${client}
       # Compression: none, lz4, zstd, gzip or snappy
       #compression: none
-      # Log-in with user and password: none, plain, scram-sha-256, scram-sha-512 or oauthbearer
+      # SASL mechanism: none, plain, scram-sha-256, scram-sha-512 or oauthbearer
       #sasl: none
-      # For oauthbearer: gives tokens for user and password as client id and secret
+      # For oauthbearer: the OAuth token endpoint; user and password are the client ID and secret
       #tokenUrl: https://login.example.org/token
-      # Compacted topic that says how far each queue was passed on; made if it isn't there
+      # Compacted topic that stores each queue's committed position; created if missing
       #positionsTopic: carillon-positions
-      # Settings of Kafka's producer, by name
+      # Additional Kafka producer properties, by name
       #properties: max.request.size=16777216
   #service:
     #topics: sensors/#
     #http:
-      # Where messages are posted; path and query may have fields
+      # URL to POST messages to; path and query may contain template fields
       #url: https://example.org/mqtt
-      # Whether a request has a JSON array of messages instead of one
+      # Send a JSON array of messages per request instead of a single message
       #array: false
-      # Template of the body, or of each element; without it the payload, or all fields
+      # Template for the body or for each array element; defaults to the payload, or to all fields in an array
       #body: '{"celsius": ${payload.temperature}}'
-      # Templates of more headers, by name
+      # Templates for additional HTTP headers, by name
       #headers: X-Device=${client}
-      # Carries a password that has no user: this one as a bearer token, any other as it is
+      # Header for a password without a user: Authorization sends it as a bearer token, any other header verbatim
       #tokenHeader: Authorization
 
-# The admin API, for carillonctl and others.
+# The admin API, used by carillonctl and the console.
 admin:
-  # Serve the admin API, over gRPC
+  # Enable the gRPC admin API
   #enabled: true
-  # HOST:PORT of the admin API; port 0 for a free one
+  # HOST:PORT of the admin API; port 0 picks a free port
   #bind: 127.0.0.1:9883
-  # File of who may call: lines of NAME, read, operate or admin, and SHA-256 of the token
+  # API token file; each line has a name, a role (read, operate or admin) and the token's SHA-256 hash
   #tokens: admin-tokens
-  # Roles of users of auth.passwords.file, who then log in with their passwords
+  # Admin API roles for users in auth.passwords.file, who log in with their passwords
   #users: ana=admin, ben=read
   # Reverse proxies whose X-Forwarded-For header gives the client address for the audit log and rate limits
   #trustedProxies: 10.0.0.0/24
-  # Let other hosts call without TLS; for where something else encrypts
+  # Allow remote calls without TLS, for example behind a service mesh or a proxy that terminates TLS
   #allowPlaintext: false
+  # The only directory whose files API-defined sinks and bridges may use; default: connector-files in node.dataDir
+  #connectorFilesDir: /etc/carillon/connector-files
   http:
-    # Serve the console, and the admin API as JSON
+    # Enable the web console and the HTTP/JSON admin API
     #enabled: true
-    # HOST:PORT of both; if it is not set and the default port is taken, a free one
+    # HOST:PORT of the console and HTTP API; if unset and the default port is in use, a free port is picked
     #bind: 127.0.0.1:8480
-    # Most requests a second from one address
+    # Rate limit in requests per second per address
     #requestRate: 2000
   tls:
     # PEM file of the admin API's certificate and its chain
@@ -553,26 +578,26 @@ admin:
     #privateKey: server.key
     # Password of the private key, if it is encrypted
     #privateKeyPassword: secret
-    # PEM file of the authorities that sign callers' certificates
+    # CA certificates (PEM) for verifying callers' client certificates (mTLS)
     #clientCa: clients-ca.pem
-    # Roles of callers' certificates by the common name of their subject
+    # Roles for client certificates, by the subject's common name (CN)
     #clients: grafana=read, ops=admin
 
 # Metrics for Prometheus and health checks.
 http:
   # Serve metrics and health over HTTP
   #enabled: true
-  # Address of /metrics, /health/live and /health/ready; it has no log-in
+  # HOST:PORT of /metrics, /health/live and /health/ready, which are unauthenticated
   #bind: 127.0.0.1:9464
 
-# The broker's own topics, $SYS.
+# Broker statistics under $SYS.
 sys:
-  # Time between updates of the topics under $SYS; off for none
+  # Update interval of the $SYS topics; off disables them
   #interval: 10s
 
-# The log on standard output.
+# Logging to standard output.
 log:
-  # Form of a line: text or json
+  # Log format: text or json
   #format: text
-  # Least important lines to write: error, warn, info, debug or trace
+  # Log level: error, warn, info, debug or trace
   #level: info

@@ -56,7 +56,10 @@ final class ScaleIT {
                 for (ClusterNode node : added) {
                     await("a share for " + node)
                             .atMost(ClusterNode.DEADLINE)
-                            .until(() -> cluster.outputs().contains("replicas, adding [" + node.name()));
+                            .until(
+                                    () ->
+                                            cluster.outputs()
+                                                    .contains("replicas, adding [" + node.name()));
                 }
                 traffic.awaitAcknowledgements(SOME);
 

@@ -134,8 +134,7 @@ final class PodValuesIT {
 
             String refused = assertThrows(IllegalStateException.class, upgrade::call).getMessage();
             assertTrue(
-                    refused.contains("persistence.enabled is true for the running nodes"),
-                    refused);
+                    refused.contains("persistence.enabled is true for the running nodes"), refused);
         }
     }
 

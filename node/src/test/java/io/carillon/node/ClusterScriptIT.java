@@ -72,7 +72,9 @@ final class ClusterScriptIT {
                 run("--host", Loopback.host().address(), "--nodes", "2", "--set", "node.nam=x");
         assertEquals(1, exitStatus(script), output());
         assertTrue(output().contains("did you mean node.name?"), output());
-        assertTrue(output().contains("n1 did not start; the end of its log, ./data/n1.log,"), output());
+        assertTrue(
+                output().contains("n1 did not start; the end of its log, ./data/n1.log,"),
+                output());
         assertEquals(List.of(), script.descendants().toList());
     }
 
