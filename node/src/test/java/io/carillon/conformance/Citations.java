@@ -33,7 +33,7 @@ final class Citations {
         Path own = node.resolve("src/test/java/io/carillon/conformance");
         for (Path module : list(node.resolveSibling(""))) {
             for (Citation citation : in(module.resolve("src/test/java"))) {
-                if (!node.resolve(citation.file()).normalize().startsWith(own)) {
+                if (!node.resolve("docs").resolve(citation.file()).normalize().startsWith(own)) {
                     found.add(citation);
                 }
             }

@@ -34,6 +34,9 @@ final class CommandReferenceTest {
         shown.usageMessage().autoWidth(false).width(110);
         String help = shown.commandLine().getUsageMessage(CommandLine.Help.Ansi.OFF);
         page.append("\n## %s\n```\n%s\n```\n".formatted(command.qualifiedName(), help.strip()));
+        for (String alias : command.aliases()) {
+            page.append("Alias: `%s`\n".formatted(alias));
+        }
         command.subcommands().values().stream()
                 .distinct()
                 .forEach(each -> append(each.getCommandSpec()));
@@ -52,6 +55,9 @@ final class CommandReferenceTest {
         copy.usageMessage()
                 .description(command.usageMessage().description())
                 .footer(command.usageMessage().footer());
+        if (command.positionalParameters().isEmpty() && !command.subcommands().isEmpty()) {
+            copy.usageMessage().customSynopsis(command.qualifiedName() + " COMMAND");
+        }
         return new CommandLine(copy).getCommandSpec();
     }
 }
