@@ -50,11 +50,9 @@ public final class Scaling {
     private static final String REPLICAS_KEY = "cluster.replicas";
     private static final long LOOK_MILLIS = 2_000;
 
-    /** Shards that get other voters at a time, in the whole cluster. */
-    private static final int MOVES_MAX = 4;
-
-    /** Many shards are small ones, so more of them move at once. */
-    private static final int SHARDS_PER_MOVE = 16;
+    // A quarter of the shards change their voters at a time, within these bounds.
+    private static final int MOVES_MIN = 4;
+    private static final int MOVES_MAX = 16;
 
     /** Not limited by the plan: each node's log limits what it sends. */
     private static final long FILL_BYTES_PER_SECOND = Long.MAX_VALUE;
@@ -119,7 +117,7 @@ public final class Scaling {
                                 new ReassignmentPlanner(
                                         new ReassignmentSettings(
                                                 replicas(),
-                                                Math.max(MOVES_MAX, shards / SHARDS_PER_MOVE),
+                                                Math.clamp(shards / 4, MOVES_MIN, MOVES_MAX),
                                                 FILL_BYTES_PER_SECOND)),
                         shards,
                         around.leaders(),
