@@ -22,6 +22,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -35,7 +36,8 @@ public record NodeFacts(
         Path dataDir,
         Readiness readiness,
         BrokerMetrics metrics,
-        Supplier<List<Listener>> listeners) {
+        Supplier<List<Listener>> listeners,
+        Consumer<NodeDescription.Builder> accessFiles) {
 
     public void register(Handlers handlers, ClusterAdmin cluster) {
         handlers.on(DescribeNode.class, _ -> describe(cluster));
@@ -73,6 +75,7 @@ public record NodeFacts(
                 .setCpuTime(cpuTime())
                 .setProcessors(runtime.availableProcessors());
         steering.describe(description);
+        accessFiles.accept(description);
         return description.build();
     }
 

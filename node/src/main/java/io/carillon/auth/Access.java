@@ -20,6 +20,7 @@ public final class Access {
     private final Authorizer authorizer;
     private final BanCheck banCheck;
     private final ClientIdRule clientIds;
+    private final AccountCheck accounts;
 
     /**
      * Access by these parts.
@@ -31,7 +32,9 @@ public final class Access {
             List<EnhancedAuthenticator> methods,
             Authorizer authorizer,
             BanCheck banCheck,
-            ClientIdRule clientIds) {
+            ClientIdRule clientIds,
+            AccountCheck accounts) {
+        this.accounts = accounts;
         this.banCheck = banCheck;
         this.clientIds = clientIds;
         this.authenticator = authenticator;
@@ -48,7 +51,13 @@ public final class Access {
             Authenticator authenticator,
             List<EnhancedAuthenticator> methods,
             Authorizer authorizer) {
-        this(authenticator, methods, authorizer, BanCheck.NONE, ClientIdRule.NONE);
+        this(
+                authenticator,
+                methods,
+                authorizer,
+                BanCheck.NONE,
+                ClientIdRule.NONE,
+                AccountCheck.NONE);
     }
 
     /** Checks a client that named no authentication method. The answer comes once, any thread. */
@@ -57,12 +66,7 @@ public final class Access {
         if (reason != null) {
             answer.accept(banned(reason));
         } else {
-            authenticator.authenticate(
-                    login,
-                    verdict -> {
-                        AuthResult.Refused refused = excluded(login, verdict);
-                        answer.accept(refused == null ? verdict : refused);
-                    });
+            authenticator.authenticate(login, verdict -> admit(login, verdict, answer));
         }
     }
 
@@ -79,8 +83,11 @@ public final class Access {
                 exchange.step(
                         data,
                         result -> {
-                            AuthResult.Refused refused = excluded(login, result);
-                            answer.accept(refused == null ? result : refused);
+                            if (result instanceof AuthResult.Final verdict) {
+                                admit(login, verdict, answer);
+                            } else {
+                                answer.accept(result);
+                            }
                         });
     }
 
@@ -95,10 +102,14 @@ public final class Access {
         if (banned != null) {
             return new AuthResult.Refused(ReasonCode.ADMINISTRATIVE_ACTION, banned);
         }
-        String withdrawn = identity.proof().whyWithdrawn();
+        String withdrawn = whyRevoked(identity);
         return withdrawn == null
                 ? null
                 : new AuthResult.Refused(ReasonCode.NOT_AUTHORIZED, withdrawn);
+    }
+
+    public boolean hasStoredUsers() {
+        return accounts.hasUsers();
     }
 
     public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
@@ -150,15 +161,42 @@ public final class Access {
         return authorizer.generation();
     }
 
-    /**
-     * What becomes of a client that has proven who it is, and is not let in for that, or not under
-     * its client id; else null.
-     */
-    private AuthResult.@Nullable Refused excluded(Login login, AuthResult result) {
-        if (!(result instanceof AuthResult.Accepted accepted)) {
-            return null;
+    /** The checks that follow a successful authentication. */
+    private void admit(
+            Login login, AuthResult.Final verdict, Consumer<? super AuthResult.Final> answer) {
+        if (!(verdict instanceof AuthResult.Accepted accepted)) {
+            answer.accept(verdict);
+            return;
         }
-        Identity identity = accepted.identity();
+        var _ =
+                accounts.attach(accepted.identity())
+                        .whenComplete(
+                                (identity, failure) -> {
+                                    AuthResult.Refused refused =
+                                            failure == null
+                                                    ? excluded(login, identity)
+                                                    : AuthResult.Refused.unavailable(failure);
+                                    answer.accept(
+                                            refused == null
+                                                    ? new AuthResult.Accepted(
+                                                            identity, accepted.data())
+                                                    : refused);
+                                });
+    }
+
+    private @Nullable String whyRevoked(Identity identity) {
+        String withdrawn = identity.proof().whyWithdrawn();
+        return withdrawn == null ? accounts.whyDenied(identity) : withdrawn;
+    }
+
+    private AuthResult.@Nullable Refused excluded(Login login, Identity identity) {
+        String revoked = whyRevoked(identity);
+        if (revoked != null) {
+            boolean unknownUser = identity.proof().isAnonymous() && login.hasCredentials();
+            return new AuthResult.Refused(
+                    unknownUser ? ReasonCode.BAD_USER_NAME_OR_PASSWORD : ReasonCode.NOT_AUTHORIZED,
+                    revoked);
+        }
         String user = identity.userName();
         String reason = user == null ? null : banCheck.ofUser(user);
         return reason == null ? clientIds.refusal(login, identity) : banned(reason);

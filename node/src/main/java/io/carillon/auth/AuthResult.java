@@ -1,6 +1,7 @@
 package io.carillon.auth;
 
 import io.carillon.mqtt.packet.ReasonCode;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of a step of authentication. */
@@ -30,6 +31,14 @@ public sealed interface AuthResult {
             if (!reason.isError()) {
                 throw new IllegalArgumentException("a refusal needs an error, not " + reason);
             }
+        }
+
+        /** For a failed read of the metadata store. The client should retry. */
+        public static Refused unavailable(Throwable failure) {
+            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            return new Refused(
+                    ReasonCode.SERVER_UNAVAILABLE,
+                    "cannot check credentials: " + cause.getMessage());
         }
     }
 

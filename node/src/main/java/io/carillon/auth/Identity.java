@@ -56,7 +56,7 @@ public record Identity(
                 login.address(),
                 login.listener(),
                 Grant.NONE,
-                Proof.LASTING);
+                Proof.ANONYMOUS);
     }
 
     public static Identity of(String userName, Login login) {

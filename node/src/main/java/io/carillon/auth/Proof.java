@@ -10,7 +10,21 @@ public interface Proof {
     /** One that nobody withdraws here. */
     Proof LASTING = () -> null;
 
-    /** The same of one that names the client id beside the user. */
+    /** The client was accepted without credentials. */
+    Proof ANONYMOUS =
+            new Proof() {
+                @Override
+                public @Nullable String whyWithdrawn() {
+                    return null;
+                }
+
+                @Override
+                public boolean isAnonymous() {
+                    return true;
+                }
+            };
+
+    /** Irrevocable credentials that name the client ID as well as the user. */
     Proof FOR_CLIENT_ID =
             new Proof() {
                 @Override
@@ -29,6 +43,10 @@ public interface Proof {
 
     /** True if it is good for this client id only, whatever else ties ids to users. */
     default boolean isForClientId() {
+        return false;
+    }
+
+    default boolean isAnonymous() {
         return false;
     }
 }

@@ -16,7 +16,8 @@ public record TrustedUserNames(Authenticator anonymous) implements Authenticator
                             name != null
                                             && !name.isEmpty()
                                             && verdict instanceof AuthResult.Accepted
-                                    ? new AuthResult.Accepted(Identity.of(name, login))
+                                    ? new AuthResult.Accepted(
+                                            Identity.of(name, login, Proof.ANONYMOUS))
                                     : verdict);
                 });
     }

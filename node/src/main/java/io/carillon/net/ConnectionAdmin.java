@@ -11,6 +11,7 @@ import io.carillon.net.connection.ConnectionInfo;
 import io.carillon.net.connection.ConnectionState;
 import io.carillon.net.connection.DisconnectHistory;
 import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.net.publish.PublishTarget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -133,5 +134,14 @@ public final class ConnectionAdmin {
             }
         }
         return count;
+    }
+
+    /** The topics that a client has published to recently; none if it is not connected here. */
+    public CompletableFuture<List<PublishTarget>> recentPublishes(String clientId) {
+        ConnectedStage client = open.client(clientId);
+        return client == null
+                ? CompletableFuture.completedFuture(List.of())
+                : CompletableFuture.supplyAsync(
+                        client::recentPublishes, client.deliveryLoop().loop());
     }
 }

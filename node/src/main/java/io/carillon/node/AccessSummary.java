@@ -1,6 +1,7 @@
 package io.carillon.node;
 
 import io.carillon.auth.CredentialCheck;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateName;
 import io.carillon.config.listener.ClientAuth;
@@ -17,7 +18,11 @@ final class AccessSummary {
      *
      * @param checks beside that of certificates
      */
-    static String of(ListenerConfig listener, AuthConfig auth, List<CredentialCheck> checks) {
+    static String of(
+            ListenerConfig listener,
+            AuthConfig auth,
+            boolean denyAnonymous,
+            List<CredentialCheck> checks) {
         boolean demanded =
                 listener.tls().isPresent()
                         && listener.tls().get().clientAuth() == ClientAuth.REQUIRED;
@@ -30,7 +35,7 @@ final class AccessSummary {
         }
         if (!named || !demanded) {
             checks.forEach(check -> who.add("clients authenticated by " + check.name()));
-            switch (auth.allowAnonymous()) {
+            switch (denyAnonymous ? AnonymousPolicy.FALSE : auth.allowAnonymous()) {
                 case TRUE -> who.add("anonymous clients from any host");
                 case LOOPBACK -> who.add("anonymous clients on this host");
                 case FALSE -> {}

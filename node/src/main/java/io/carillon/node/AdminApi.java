@@ -1,7 +1,6 @@
 package io.carillon.node;
 
 import com.google.protobuf.Timestamp;
-import io.carillon.admin.AccessRules;
 import io.carillon.admin.Backups;
 import io.carillon.admin.BanService;
 import io.carillon.admin.BridgeAnswers;
@@ -30,8 +29,9 @@ import io.carillon.admin.trace.Traces;
 import io.carillon.admin.trace.TrafficHistory;
 import io.carillon.admin.trace.TrafficMeter;
 import io.carillon.admin.trace.Watchers;
-import io.carillon.admin.user.UserAnswers;
+import io.carillon.admin.user.AccessAdmin;
 import io.carillon.api.between.MeasureTraffic;
+import io.carillon.api.between.NodeDescription;
 import io.carillon.api.between.ReadTrace;
 import io.carillon.api.between.VerifyLogin;
 import io.carillon.api.http.HttpListener;
@@ -43,6 +43,7 @@ import io.carillon.api.v1.GetClientLimitsRequest;
 import io.carillon.api.v1.GetHistoryRequest;
 import io.carillon.api.v1.Listener;
 import io.carillon.api.v1.ReloadedListener;
+import io.carillon.auth.stored.PasswordFileEdits;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
@@ -124,7 +125,7 @@ record AdminApi(
                         core.deliveryLoops().deliveryLoops().size());
         Handlers handlers = handlers(history);
         NodeControl control = new NodeControl(name(), handlers, core.deployment().others(), feeds);
-        AdminServer server = serveGrpc(control);
+        AdminServer server = serveGrpc(control, handlers);
         handlers.on(VerifyLogin.class, server.loginSessions()::verify);
         parts.add("admin API", new Running(server));
         config.admin().tls().ifPresent(tls -> watch(tls, server));
@@ -154,7 +155,7 @@ record AdminApi(
         certificates.watch("admin.tls", files, server::reloadCertificates);
     }
 
-    private AdminServer serveGrpc(NodeControl control) throws StartException {
+    private AdminServer serveGrpc(NodeControl control, Handlers handlers) throws StartException {
         AdminConfig admin = config().admin();
         try {
             return AdminServer.start(
@@ -163,7 +164,7 @@ record AdminApi(
                             core.access().passwords(),
                             new StoredTokens(core.metadata(), core.time())),
                     control,
-                    services(new NodeFanOut(control)),
+                    services(new NodeFanOut(control), handlers),
                     counts,
                     new PortGuard("admin.bind", refusals));
         } catch (PemException e) {
@@ -202,7 +203,7 @@ record AdminApi(
     }
 
     /** The gRPC services that are implemented in this module. */
-    private List<BindableService> services(NodeFanOut nodes) {
+    private List<BindableService> services(NodeFanOut nodes, Handlers handlers) {
         List<BindableService> services = new ArrayList<>();
         services.add(new ConnectorService(core.connectors(), bridges, nodes, core.time()));
         services.add(new TokenService(core.metadata(), core.time()));
@@ -215,7 +216,26 @@ record AdminApi(
                         core.metadata().features(),
                         core.time()));
         services.add(new RebalanceService(nodes));
+        ClientAccess access = core.access();
+        services.addAll(
+                new AccessAdmin(
+                                config(),
+                                access.access(),
+                                access.stored(),
+                                access.rules(),
+                                access.passwords().globalFile(),
+                                connections.admin())
+                        .install(handlers, nodes));
         return services;
+    }
+
+    private void describeAccessFiles(NodeDescription.Builder node) {
+        node.putAllAccessFiles(core.access().fingerprints());
+        core.access()
+                .passwords()
+                .globalFile()
+                .map(PasswordFileEdits::error)
+                .ifPresent(node.getNodeBuilder()::addWarnings);
     }
 
     private Handlers handlers(TrafficHistory history) {
@@ -229,7 +249,8 @@ record AdminApi(
                         config.dataDir(),
                         core.readiness(),
                         metrics,
-                        this::listening)
+                        this::listening,
+                        this::describeAccessFiles)
                 .register(handlers, core.deployment().steering(shards));
         Backups backups =
                 new Backups(
@@ -254,14 +275,6 @@ record AdminApi(
         ImportReceipts receipts = new ImportReceipts(core.metadata(), shards);
         receipts.migrateWhenFinalized();
         new MessageHandlers(name(), core.trie(), shards, publishing, receipts).register(handlers);
-
-        new UserAnswers(core.access().passwords().map(PasswordLogins::file)).register(handlers);
-        new AccessRules(
-                        name(),
-                        core.access().access(),
-                        core.access().rules(),
-                        config.listeners().keySet())
-                .register(handlers);
 
         new BridgeAnswers(name(), bridges, core.connectors()).register(handlers);
         new ConnectorSteps(core.connectors(), sinks, bridges, new SinkQueues(shards))

@@ -31,7 +31,7 @@ final class AdminSetup {
     private AdminSetup() {}
 
     static AdminSettings grpc(
-            CarillonConfig config, Optional<PasswordLogins> passwords, ApiTokens apiTokens) {
+            CarillonConfig config, PasswordLogins passwords, ApiTokens apiTokens) {
         AdminConfig admin = config.admin();
         return new AdminSettings(
                 admin.bind().toSocketAddress(),
@@ -47,10 +47,7 @@ final class AdminSetup {
                                                 tls.privateKeyPassword(),
                                                 tls.clientCa())),
                 roles(admin.tls().map(AdminTlsConfig::clients).orElse(Map.of())),
-                passwords
-                        .filter(_ -> !admin.users().isEmpty())
-                        .map(logins -> users(admin, logins.check(false)))
-                        .orElse(AdminUsers.NONE),
+                admin.users().isEmpty() ? AdminUsers.NONE : users(admin, passwords.operatorCheck()),
                 proxies(admin));
     }
 
@@ -98,6 +95,10 @@ final class AdminSetup {
                                     "admin"),
                             result::complete);
                     AuthResult.Final outcome = result.join().orElseThrow();
+                    if (outcome instanceof AuthResult.Refused refusal
+                            && refusal.reason() == ReasonCode.SERVER_UNAVAILABLE) {
+                        throw new Refused(Code.UNAVAILABLE, refusal.cause());
+                    }
                     if (outcome instanceof AuthResult.Refused refusal
                             && refusal.reason() != ReasonCode.BAD_USER_NAME_OR_PASSWORD) {
                         throw new Refused(

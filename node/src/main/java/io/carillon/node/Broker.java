@@ -292,7 +292,7 @@ public final class Broker implements AutoCloseable {
                 new ShutdownDelay(core.readiness(), config.get(NodeKeys.SHUTDOWN_DELAY)));
         parts.add("bridges", bridges.start());
         core.bans().listen(ban -> expel(ban, connections.admin()));
-        core.access().passwordFiles().forEach(file -> file.listen(connections::review));
+        core.access().stored().onRevocation(connections::review);
         deployment.share(core.bans());
         deployment.join(
                 (reason, max) -> connections.close(max, ReasonCode.USE_ANOTHER_SERVER, reason),

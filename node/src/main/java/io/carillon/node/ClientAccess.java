@@ -22,16 +22,19 @@ import io.carillon.auth.certificate.CertificateCheck;
 import io.carillon.auth.certificate.CertifiedMethod;
 import io.carillon.auth.jwt.TokenCheck;
 import io.carillon.auth.password.LoginCounts;
-import io.carillon.auth.password.PasswordFile;
+import io.carillon.auth.stored.AuthorPermissions;
+import io.carillon.auth.stored.PasswordFileEdits;
+import io.carillon.auth.stored.StoredAccess;
 import io.carillon.auth.webhook.WebhookCheck;
-import io.carillon.bridge.Bridges;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AuthConfig;
 import io.carillon.config.auth.CertificateName;
 import io.carillon.config.auth.PasswordConfig;
 import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.node.MqttKeys;
+import io.carillon.metadata.MetadataStore;
 import io.carillon.node.deployment.StartException;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.watch.FileWatch;
@@ -39,11 +42,14 @@ import io.carillon.watch.Reloadable;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,11 +61,9 @@ final class ClientAccess implements Reloadable, AutoCloseable {
 
     private final ShutdownStack parts;
     private final LoginCounts logins = new LoginCounts();
-    private final Optional<PasswordLogins> passwords;
-    private final Map<PasswordConfig, PasswordLogins> passwordFiles = new LinkedHashMap<>();
-
-    /** Shared by the listeners of a file, so that they share its cache of verified passwords. */
-    private final Map<PasswordLogins, CredentialCheck> passwordChecks = new HashMap<>();
+    private final CarillonConfig config;
+    private final StoredAccess stored;
+    private final PasswordLogins passwords;
 
     private final Optional<CredentialCheck> tokens;
     private final Optional<CredentialCheck> webhook;
@@ -70,9 +74,11 @@ final class ClientAccess implements Reloadable, AutoCloseable {
             CarillonConfig config,
             ScheduledExecutorService timer,
             BanCheck bans,
+            MetadataStore metadata,
             ShutdownStack parts)
             throws StartException, AuthException {
         this.parts = parts;
+        this.config = config;
         AuthConfig auth = config.auth();
         InstantSource clock = InstantSource.system();
 
@@ -90,12 +96,8 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                                         "tokens",
                                         new TokenCheck(auth.jwt().get(), clock, failures)))
                         : Optional.empty();
-        for (PasswordConfig file : config.passwordFiles()) {
-            passwordFiles.put(
-                    file,
-                    parts.add("passwords", PasswordLogins.start(file, failures, logins, timer)));
-        }
-        passwords = auth.passwords().map(passwordFiles::get);
+        stored = new StoredAccess(metadata, clock);
+        passwords = new PasswordLogins(config, stored, failures, logins, timer, parts);
         webhook =
                 auth.webhook().isPresent()
                         ? Optional.of(
@@ -106,12 +108,21 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         Map<String, ListenerLogins.Methods> byListener = new HashMap<>();
         for (ListenerConfig listener : config.listeners().values()) {
             AuthConfig effective = listener.access().applyTo(auth);
-            LOG.info("{}", AccessSummary.of(listener, effective, checks(effective)));
-            byListener.put(listener.name(), methods(config, listener.access()));
+            LOG.info(
+                    "{}",
+                    AccessSummary.of(
+                            listener,
+                            effective,
+                            stored.policy().deniesAnonymous(),
+                            checks(
+                                    listener.access(),
+                                    effective.passwords().isPresent()
+                                            || passwords.global().isInUse())));
+            byListener.put(listener.name(), methods(listener.access()));
         }
         ListenerLogins authenticator =
-                new ListenerLogins(byListener, methods(config, ListenerAccess.INHERITED));
-        rules = rules(config);
+                new ListenerLogins(byListener, methods(ListenerAccess.INHERITED));
+        rules = openRules();
         for (AclFile file : rules.files()) {
             parts.add(
                     "ACL watcher",
@@ -129,7 +140,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                                 + " %u and user, or set auth.clientId",
                         file.path());
             }
-            if (file.goesByUserName() && !config.namesUsers()) {
+            if (file.goesByUserName() && !config.namesUsers() && !passwords.global().isInUse()) {
                 LOG.warn(
                         "{} has rules for users (user, group, %u) that never apply: only authenticated user names"
                                 + " count, and no authentication method is configured. Set auth.passwords.file or another method",
@@ -144,45 +155,54 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                         bans,
                         new ClientIdRule(
                                 auth.clientId(),
-                                auth.certificate().clientId() != CertificateName.NONE));
+                                auth.certificate().clientId() != CertificateName.NONE),
+                        stored);
+        ScheduledFuture<?> ticks =
+                timer.scheduleWithFixedDelay(
+                        this::tick, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        AutoCloseable cancel = () -> ticks.cancel(false);
+        parts.add("access timer", cancel);
+    }
+
+    private void tick() {
+        stored.tick();
+        passwords.globalFile().ifPresent(PasswordFileEdits::tick);
     }
 
     /** The cheapest check comes first; the webhook last, because it may know every client. */
-    private List<CredentialCheck> checks(AuthConfig auth) {
+    private List<CredentialCheck> checks(ListenerAccess listener, boolean withPasswords) {
         List<CredentialCheck> checks = new ArrayList<>();
         tokens.ifPresent(checks::add);
-        auth.passwords()
-                .map(passwordFiles::get)
-                .map(
-                        users ->
-                                passwordChecks.computeIfAbsent(
-                                        users, _ -> users.check(webhook.isPresent())))
-                .ifPresent(checks::add);
+        if (withPasswords) {
+            boolean trustsUnknownNames =
+                    listener.trustUserName()
+                            && listener.applyTo(config.auth()).passwords().isEmpty();
+            checks.add(passwords.check(listener, webhook.isPresent() || trustsUnknownNames));
+        }
         webhook.ifPresent(checks::add);
         return checks;
     }
 
-    private ListenerLogins.Methods methods(CarillonConfig config, ListenerAccess listener) {
+    private ListenerLogins.Methods methods(ListenerAccess listener) {
         AuthConfig auth = listener.applyTo(config.auth());
         CertificateCheck certificates = new CertificateCheck(auth.certificate());
         List<CredentialCheck> checks =
                 new ArrayList<>(List.of(certificates, Sensors.users(config)));
-        checks.addAll(checks(auth));
+        checks.addAll(checks(listener, true));
         Authenticator anonymous = new AnonymousAuthenticator(auth.allowAnonymous());
         return new ListenerLogins.Methods(
                 new AuthenticatorChain(
                         checks,
                         listener.trustUserName() ? new TrustedUserNames(anonymous) : anonymous),
-                auth.passwords().map(passwordFiles::get).stream()
-                        .flatMap(users -> users.methods().stream())
+                passwords.scram(listener).stream()
                         .<EnhancedAuthenticator>map(
                                 method -> new CertifiedMethod(method, certificates))
                         .toList());
     }
 
-    private static ListenerAcls rules(CarillonConfig config) throws StartException {
+    private ListenerAcls openRules() throws StartException {
         try {
-            return new ListenerAcls(config);
+            return ListenerAcls.open(config, stored.policy());
         } catch (AclException e) {
             throw new StartException("the ACL can't be used:\n" + e.getMessage());
         }
@@ -195,11 +215,15 @@ final class ClientAccess implements Reloadable, AutoCloseable {
      * @param bans looked at before anything else
      * @throws StartException if one of the files can't be used
      */
-    static ClientAccess open(CarillonConfig config, ScheduledExecutorService timer, BanCheck bans)
+    static ClientAccess open(
+            CarillonConfig config,
+            ScheduledExecutorService timer,
+            BanCheck bans,
+            MetadataStore metadata)
             throws StartException {
         ShutdownStack parts = new ShutdownStack();
         try {
-            return new ClientAccess(config, timer, bans, parts);
+            return new ClientAccess(config, timer, bans, metadata, parts);
         } catch (AuthException e) {
             parts.close();
             throw new StartException(String.valueOf(e.getMessage()));
@@ -218,22 +242,28 @@ final class ClientAccess implements Reloadable, AutoCloseable {
      * Whether those who published something may do so now; rules for clients are not for bridges.
      */
     PublishRights rights() {
-        return rules.files().isEmpty()
-                ? PublishRights.UNCHANGED
-                : (author, topic, qos, retain) ->
-                        Bridges.isSession(author.clientId())
-                                || rules.mayPublishAtAnyListener(
-                                        Identity.absent(
-                                                author.clientId(),
-                                                author.principal().userName(),
-                                                author.principal().groups()),
-                                        topic,
-                                        qos,
-                                        retain);
+        return new AuthorRights(new AuthorPermissions(stored, rules));
     }
 
-    /** Users with passwords, if there is a file of them. */
-    Optional<PasswordLogins> passwords() {
+    /** A user as a client whose ID is its name; empty if it is unknown or disabled. */
+    CompletableFuture<Optional<Identity>> identityOf(String user) {
+        return stored.attach(Identity.absent(user, user, Set.of()))
+                .thenApply(
+                        identity -> {
+                            boolean known =
+                                    StoredAccess.isStored(identity)
+                                            || passwords.global().isInFile(user);
+                            return known && access.whyExpelled(identity) == null
+                                    ? Optional.of(identity)
+                                    : Optional.empty();
+                        });
+    }
+
+    StoredAccess stored() {
+        return stored;
+    }
+
+    PasswordLogins passwords() {
         return passwords;
     }
 
@@ -242,14 +272,31 @@ final class ClientAccess implements Reloadable, AutoCloseable {
         return logins;
     }
 
-    /** The global password file and those of listeners. */
-    List<PasswordFile> passwordFiles() {
-        return passwordFiles.values().stream().map(PasswordLogins::file).toList();
+    ListenerAcls rules() {
+        return rules;
     }
 
-    /** The global ACL file and those of listeners. */
-    List<AclFile> rules() {
-        return rules.files();
+    /** The fingerprints of the password and ACL files by configuration key; 0 for no file. */
+    Map<String, Long> fingerprints() {
+        Map<String, Long> all = new HashMap<>();
+        all.put(
+                PasswordConfig.FILE.path(),
+                passwords.globalFile().map(edits -> edits.file().users().fingerprint()).orElse(0L));
+        all.put(AclKeys.FILE.path(), config.find(AclKeys.FILE).map(rules::fingerprint).orElse(0L));
+        config.listeners()
+                .forEach(
+                        (name, listener) -> {
+                            all.put(
+                                    "listeners." + name + ".auth.passwordFile",
+                                    listener.access()
+                                            .passwordFile()
+                                            .map(path -> passwords.file(path).users().fingerprint())
+                                            .orElse(0L));
+                            all.put(
+                                    "listeners." + name + ".acl.file",
+                                    listener.access().aclFile().map(rules::fingerprint).orElse(0L));
+                        });
+        return all;
     }
 
     @Override

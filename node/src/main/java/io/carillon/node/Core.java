@@ -138,7 +138,9 @@ record Core(
                 parts.add("event loops", IoLoops.start(eventLoops, config.get(NodeKeys.IO)));
         LOG.info("{} event loops using {}", eventLoops, ioLoops.transport());
         ClientAccess access =
-                parts.add("client access", ClientAccess.open(config, ioLoops.group(), bans));
+                parts.add(
+                        "client access",
+                        ClientAccess.open(config, ioLoops.group(), bans, metadata));
         EventLoopDeliveries deliveryLoops =
                 EventLoopDeliveries.of(ioLoops.group(), config.memory().scaled(INBOX_BYTES_MAX));
         TopicTrie trie = deployment.trie();

@@ -8,78 +8,110 @@ import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.password.PasswordCheck;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
+import io.carillon.auth.password.UserSource;
 import io.carillon.auth.scram.ScramAuthenticator;
+import io.carillon.auth.stored.GlobalPasswords;
+import io.carillon.auth.stored.PasswordFileEdits;
+import io.carillon.auth.stored.StoredAccess;
+import io.carillon.config.CarillonConfig;
 import io.carillon.config.auth.PasswordConfig;
+import io.carillon.config.listener.ListenerAccess;
 import io.carillon.node.deployment.StartException;
 import io.carillon.watch.FileWatch;
-import io.carillon.watch.Reloadable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 
-/**
- * Log-ins with a password: the file of the users, and all ways to be checked against it.
- *
- * @param counts what becomes of them
- */
-record PasswordLogins(
-        PasswordFile file,
-        FileWatch watch,
-        HashPool pool,
-        FailedAttempts failures,
-        LoginCounts counts)
-        implements Reloadable, AutoCloseable {
-    private static final long LOOK_MILLIS = 1_000;
+/** Password and SCRAM authentication against the password files and the stored users. */
+final class PasswordLogins {
+    private static final long POLL_MILLIS = 1_000;
 
-    /**
-     * Reads the file, and has an eye on it.
-     *
-     * @param failures whose guesses are held off
-     * @throws StartException if it can't be used
-     */
-    static PasswordLogins start(
-            PasswordConfig config,
+    private final FailedAttempts failures;
+    private final LoginCounts counts;
+    private final HashPool pool;
+    private final Map<Path, PasswordFile> files = new LinkedHashMap<>();
+    private final Optional<PasswordFileEdits> globalFile;
+    private final GlobalPasswords global;
+
+    /** Reads and watches the files. */
+    PasswordLogins(
+            CarillonConfig config,
+            StoredAccess stored,
             FailedAttempts failures,
             LoginCounts counts,
-            ScheduledExecutorService timer)
+            ScheduledExecutorService timer,
+            ShutdownStack parts)
             throws StartException {
-        PasswordFile file;
+        this.failures = failures;
+        this.counts = counts;
+        pool = parts.add("password hashing", new HashPool());
         try {
-            file = PasswordFile.open(config.file());
-        } catch (PasswordFileException e) {
+            for (PasswordConfig each : config.passwordFiles()) {
+                PasswordFile file = PasswordFile.open(each.file());
+                file.listen(stored::requestReview);
+                parts.add(
+                        "password file watch",
+                        FileWatch.start(List.of(file.path()), timer, POLL_MILLIS, file::reload));
+                files.put(each.file(), file);
+            }
+            Optional<PasswordFile> file = config.auth().passwords().map(each -> file(each.file()));
+            globalFile =
+                    file.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    parts.add(
+                                            "password file edits",
+                                            new PasswordFileEdits(
+                                                    stored.store(),
+                                                    file.get(),
+                                                    config.dataDir(),
+                                                    stored::requestReview)));
+        } catch (PasswordFileException | IOException e) {
             throw new StartException("auth.passwords.file can't be used: " + e.getMessage());
         }
-        return new PasswordLogins(
-                file,
-                FileWatch.start(List.of(file.path()), timer, LOOK_MILLIS, file::reload),
-                new HashPool(),
-                failures,
-                counts);
+        global = new GlobalPasswords(stored, globalFile.orElse(null));
     }
 
-    /**
-     * By user name and password.
-     *
-     * @param othersFollow whether a later check may know users that the file doesn't have
-     */
-    CredentialCheck check(boolean othersFollow) {
-        return new PasswordCheck(file, pool, failures, counts, othersFollow);
+    PasswordFile file(Path path) {
+        return Objects.requireNonNull(files.get(path));
     }
 
-    /** By enhanced authentication. */
-    List<EnhancedAuthenticator> methods() {
+    Optional<PasswordFileEdits> globalFile() {
+        return globalFile;
+    }
+
+    GlobalPasswords global() {
+        return global;
+    }
+
+    /** A listener's own file replaces all other passwords. */
+    private UserSource source(ListenerAccess listener) {
+        return listener.passwordFile()
+                .filter(
+                        path ->
+                                globalFile.isEmpty()
+                                        || !globalFile.get().file().path().equals(path))
+                .<UserSource>map(this::file)
+                .orElse(global);
+    }
+
+    /** With {@code othersFollow}, an unknown user is left to the next check. */
+    CredentialCheck check(ListenerAccess listener, boolean othersFollow) {
+        return new PasswordCheck(source(listener), pool, failures, counts, othersFollow);
+    }
+
+    CredentialCheck operatorCheck() {
+        return new PasswordCheck(global.forOperators(), pool, failures, counts, false);
+    }
+
+    List<EnhancedAuthenticator> scram(ListenerAccess listener) {
         return List.of(
-                new ScramAuthenticator("SHA-256", file, failures, counts),
-                new ScramAuthenticator("SHA-512", file, failures, counts));
-    }
-
-    @Override
-    public void reload() {
-        watch.reload();
-    }
-
-    @Override
-    public void close() {
-        watch.close();
-        pool.close();
+                new ScramAuthenticator("SHA-256", source(listener), failures, counts),
+                new ScramAuthenticator("SHA-512", source(listener), failures, counts));
     }
 }

@@ -1,6 +1,7 @@
 package io.carillon.net;
 
 import io.carillon.auth.Access;
+import io.carillon.auth.AccountCheck;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.BanCheck;
@@ -40,7 +41,13 @@ final class FakeAccess implements Authorizer, EnhancedAuthenticator, BanCheck {
     @Nullable Instant expiry;
 
     Access access() {
-        return new Access(this::authenticate, List.of(this), this, this, ClientIdRule.NONE);
+        return new Access(
+                this::authenticate,
+                List.of(this),
+                this,
+                this,
+                ClientIdRule.NONE,
+                AccountCheck.NONE);
     }
 
     private void authenticate(Login login, Consumer<AuthResult.Final> answer) {

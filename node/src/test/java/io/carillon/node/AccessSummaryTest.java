@@ -84,6 +84,6 @@ final class AccessSummaryTest {
                         Optional.empty());
         assertEquals(
                 "listener tls at 0.0.0.0:8883 accepts " + who,
-                AccessSummary.of(listener, auth, List.of(TOKENS)));
+                AccessSummary.of(listener, auth, false, List.of(TOKENS)));
     }
 }

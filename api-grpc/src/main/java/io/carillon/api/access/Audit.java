@@ -11,6 +11,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,11 @@ public final class Audit {
 
     private static final int TEXT_LENGTH_MAX = 200;
     private static final int TOPICS_MAX = 20;
+    private static final int ITEMS_MAX = 100;
+
+    /** The repeated fields that define permissions. */
+    private static final Set<String> SHOWN_LISTS =
+            Set.of("groups", "add_groups", "remove_groups", "rules", "topics", "clients");
 
     private Audit() {}
 
@@ -51,6 +57,21 @@ public final class Audit {
                 .addKeyValue("from", caller.address())
                 .addKeyValue("outcome", end.getCode())
                 .log();
+    }
+
+    /** Lists what a bulk call has changed, which its request does not show. */
+    public static void changed(Caller caller, String call, List<String> names) {
+        for (int from = 0; from < names.size(); from += ITEMS_MAX) {
+            LOG.atInfo()
+                    .addMarker(AUDIT)
+                    .addKeyValue("by", caller.name())
+                    .addKeyValue("role", caller.role())
+                    .addKeyValue("from", caller.address())
+                    .log(
+                            "{} changed {}",
+                            call,
+                            text(names.subList(from, Math.min(names.size(), from + ITEMS_MAX))));
+        }
     }
 
     /**
@@ -91,7 +112,7 @@ public final class Audit {
     }
 
     private static boolean isShown(FieldDescriptor field) {
-        return !field.isRepeated()
+        return (!field.isRepeated() || SHOWN_LISTS.contains(field.getName()))
                 && field.getJavaType() != JavaType.BYTE_STRING
                 && !field.getOptions().getDebugRedact();
     }
@@ -99,6 +120,9 @@ public final class Audit {
     private static String text(Object value) {
         return switch (value) {
             case Struct config -> shorten(keys("", config).toList().toString());
+            case List<?> list ->
+                    list.stream().limit(ITEMS_MAX).map(Audit::text).toList()
+                            + (list.size() > ITEMS_MAX ? "…" : "");
             case Message message -> describe(message);
             case String text -> "'" + shorten(text) + "'";
             default -> value.toString();

@@ -34,7 +34,16 @@ final class ClusterView {
         NodeFanOut.Said said = nodes.ask(NODE);
         Map<String, Node> all = new TreeMap<>();
         said.answers()
-                .forEach((name, answer) -> all.put(name, answer.getNodeDescription().getNode()));
+                .forEach(
+                        (name, answer) ->
+                                all.put(
+                                        name,
+                                        answer.getNodeDescription().getNode().toBuilder()
+                                                .addAllWarnings(
+                                                        FileDrift.warnings(
+                                                                answer.getNodeDescription(),
+                                                                said.answers().values()))
+                                                .build()));
         said.refusals().forEach((name, reason) -> all.put(name, missing(name, reason)));
         all.computeIfPresent(nodes.self(), (_, node) -> node.toBuilder().setSelf(true).build());
         return Cluster.newBuilder()

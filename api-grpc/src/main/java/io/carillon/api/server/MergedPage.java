@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> what is on it
  */
-final class MergedPage<T> {
+public final class MergedPage<T> {
     private static final int SIZE_STANDARD = 100;
     private static final int SIZE_MAX = 1_000;
 
     /** Of what is on a page but for its last thing. */
-    static final int BYTES_MAX = 1 << 20;
+    public static final int BYTES_MAX = 1 << 20;
 
     private final Comparator<T> order;
     private final TreeSet<T> all;
@@ -35,7 +35,7 @@ final class MergedPage<T> {
 
     private boolean more;
 
-    MergedPage(Comparator<T> order) {
+    public MergedPage(Comparator<T> order) {
         this.order = order;
         this.all = new TreeSet<>(order);
     }
@@ -45,7 +45,7 @@ final class MergedPage<T> {
      *
      * @throws Refused if it says something else than 0 to 1,000
      */
-    static int size(int asked) throws Refused {
+    public static int size(int asked) throws Refused {
         return size("page_size", asked);
     }
 
@@ -64,7 +64,7 @@ final class MergedPage<T> {
     }
 
     /** Adds the page of a node. */
-    void add(List<T> page, boolean hasMore, Coverage coverage) {
+    public void add(List<T> page, boolean hasMore, Coverage coverage) {
         all.addAll(page);
         covered.addAll(coverage.getLedList());
         shards = Math.max(shards, coverage.getShards());
@@ -80,7 +80,7 @@ final class MergedPage<T> {
      *
      * @param bytes how large a thing is
      */
-    List<T> page(int size, ToIntFunction<T> bytes) {
+    public List<T> page(int size, ToIntFunction<T> bytes) {
         List<T> page = new ArrayList<>();
         long sum = 0;
         for (T thing : all) {
@@ -96,7 +96,7 @@ final class MergedPage<T> {
     }
 
     /** True if something follows the last {@link #page}. */
-    boolean hasMore() {
+    public boolean hasMore() {
         return more;
     }
 

@@ -39,8 +39,6 @@ record Services(
                         new TopicApi(nodes, control),
                         new LoginApi(sessions),
                         new DiagnosisApi(nodes),
-                        new UserApi(nodes),
-                        new AclApi(nodes),
                         new BridgeApi(nodes),
                         new SinkApi(nodes),
                         new ImportApi(nodes),

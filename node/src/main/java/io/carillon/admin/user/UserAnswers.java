@@ -8,26 +8,31 @@ import io.carillon.api.between.FindUsers;
 import io.carillon.api.between.HashPassword;
 import io.carillon.api.between.PasswordHashes;
 import io.carillon.api.between.SetUser;
+import io.carillon.api.between.SyncPasswordFile;
 import io.carillon.api.between.UsersHere;
 import io.carillon.api.v1.ReloadUsersRequest;
 import io.carillon.api.v1.ReloadedUsers;
 import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.PasswordFileException;
 import io.carillon.auth.password.User;
+import io.carillon.auth.stored.PasswordFileEdits;
+import io.carillon.metadata.MetadataRow;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Users of this node. Calls block on a disk, or hash.
+ * Serves the requests for this node's password file.
  *
  * @param passwords empty if the node has no file of them
  */
-public record UserAnswers(Optional<PasswordFile> passwords) {
+public record UserAnswers(Optional<PasswordFileEdits> passwords) {
 
     public void register(Handlers handlers) {
         handlers.on(HashPassword.class, this::hash);
         handlers.on(FindUsers.class, this::find);
         handlers.onCommand(SetUser.class, this::set);
+        handlers.onCommand(
+                SyncPasswordFile.class, _ -> passwords.ifPresent(PasswordFileEdits::sync));
         handlers.on(ReloadUsersRequest.class, _ -> reload());
     }
 
@@ -48,7 +53,11 @@ public record UserAnswers(Optional<PasswordFile> passwords) {
         List<User> found =
                 question.getName().isEmpty()
                         ? file().users().all().stream()
-                                .filter(user -> user.name().compareTo(question.getAfter()) > 0)
+                                .filter(
+                                        user ->
+                                                MetadataRow.KEY_ORDER.compare(
+                                                                user.name(), question.getAfter())
+                                                        > 0)
                                 .filter(user -> pattern.test(user.name()))
                                 .limit(question.getPageSize() + 1L)
                                 .toList()
@@ -92,11 +101,12 @@ public record UserAnswers(Optional<PasswordFile> passwords) {
     }
 
     private PasswordFile file() throws Refused {
-        return passwords.orElseThrow(
-                () ->
-                        new Refused(
-                                Code.FAILED_PRECONDITION,
-                                "the node has no users: set auth.passwords.file, the same way at"
-                                        + " all nodes"));
+        return passwords
+                .map(PasswordFileEdits::file)
+                .orElseThrow(
+                        () ->
+                                new Refused(
+                                        Code.FAILED_PRECONDITION,
+                                        "auth.passwords.file is not set on this node"));
     }
 }

@@ -1,4 +1,4 @@
-/** Answers what operators ask of users with passwords, for this node's file. */
+/** The admin API for users, groups and ACL rules. Calls run on virtual threads and block. */
 @NullMarked
 package io.carillon.admin.user;
 

@@ -1,5 +1,7 @@
 package io.carillon.auth.acl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.Identity;
@@ -13,7 +15,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,11 +35,14 @@ public final class AclFile implements Authorizer {
     private final boolean mosquittoSemantics;
     private volatile Policy rules;
     private volatile long generation;
+    private volatile long fingerprint;
 
-    private AclFile(Path path, boolean mosquittoSemantics, Policy rules) {
+    private AclFile(Path path, boolean mosquittoSemantics) throws AclException {
         this.mosquittoSemantics = mosquittoSemantics;
         this.path = path;
-        this.rules = rules;
+        String text = text(path);
+        rules = parse(path, text, mosquittoSemantics);
+        fingerprint = checksum(text);
     }
 
     /**
@@ -49,7 +56,7 @@ public final class AclFile implements Authorizer {
 
     /** With {@code mosquittoSemantics}, a file in Mosquitto's format is evaluated as there. */
     public static AclFile open(Path path, boolean mosquittoSemantics) throws AclException {
-        AclFile file = new AclFile(path, mosquittoSemantics, read(path, mosquittoSemantics));
+        AclFile file = new AclFile(path, mosquittoSemantics);
         LOG.info("access rules: {} of {}", file.rules.count(), path);
         return file;
     }
@@ -61,7 +68,9 @@ public final class AclFile implements Authorizer {
      */
     public synchronized @Nullable String reload() {
         try {
-            rules = read(path, mosquittoSemantics);
+            String text = text(path);
+            rules = parse(path, text, mosquittoSemantics);
+            fingerprint = checksum(text);
             // Behind the rules: who sees this number gets answers by them.
             generation++;
             LOG.info("access rules read anew: {} of {}", rules.count(), path);
@@ -91,10 +100,32 @@ public final class AclFile implements Authorizer {
         return path;
     }
 
-    private static Policy read(Path path, boolean mosquittoSemantics) throws AclException {
+    /** The first rules, as text. */
+    public List<String> describe(int max) {
+        return rules.describe().limit(max).toList();
+    }
+
+    /** A checksum of the effective text, without blank lines, comment lines and line endings. */
+    public long fingerprint() {
+        return fingerprint;
+    }
+
+    Policy policy() {
+        return rules;
+    }
+
+    private static long checksum(String text) {
+        CRC32C sum = new CRC32C();
+        text.lines()
+                .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
+                .forEach(line -> sum.update((line + "\n").getBytes(UTF_8)));
+        return sum.getValue();
+    }
+
+    private static Policy parse(Path path, String text, boolean mosquittoSemantics)
+            throws AclException {
         String name = String.valueOf(path.getFileName());
         String lower = name.toLowerCase(Locale.ROOT);
-        String text = text(path);
         if (text.isBlank()) {
             throw new AclException(
                     path + " is empty, which would forbid everything; write at least one rule");
@@ -124,7 +155,7 @@ public final class AclFile implements Authorizer {
     }
 
     private static Subject subject(Policy rules, Identity identity) {
-        return rules.subject(identity.userName(), identity.clientId(), identity.grant().groups());
+        return rules.subject(identity.userName(), identity.clientId(), identity.groups());
     }
 
     @Override

@@ -11,51 +11,78 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Authorizes each client by the ACL file of its listener, or else by {@code acl.file}. */
+/**
+ * Authorizes each client by the stored rules and its listener's ACL file, or else {@code acl.file}.
+ */
 @AnyThread
 public final class ListenerAcls implements Authorizer {
     private final boolean mosquittoSemantics;
-    private final Authorizer fallback;
-    private final Map<String, Authorizer> byListener = new HashMap<>();
-    private final List<Authorizer> inUse;
-    private final List<AclFile> files = new ArrayList<>();
+    private final CarillonConfig config;
+    private final StoredRules stored;
+    private final LayeredAcl fallback;
+    private final Map<String, LayeredAcl> byListener = new HashMap<>();
+    private final Set<LayeredAcl> inUse = new LinkedHashSet<>();
+    private final Map<Path, AclFile> byPath;
+    private final List<AclFile> files;
 
-    /** Reads the files. Blocks on them. */
-    public ListenerAcls(CarillonConfig config) throws AclException {
+    private ListenerAcls(CarillonConfig config, Map<Path, AclFile> byPath, StoredRules stored) {
+        this.config = config;
+        this.byPath = byPath;
+        this.stored = stored;
+        files = List.copyOf(byPath.values());
         mosquittoSemantics = config.get(AclKeys.MOSQUITTO_SEMANTICS);
-        Optional<Path> common = config.find(AclKeys.FILE);
-        fallback = common.isPresent() ? open(common.get()) : ALLOW_ALL;
-        Set<Authorizer> used = new LinkedHashSet<>();
+        fallback =
+                new LayeredAcl(
+                        config.find(AclKeys.FILE).map(byPath::get).orElse(null), stored, true);
         for (ListenerConfig listener : config.listeners().values()) {
             Optional<Path> own = listener.access().aclFile();
             if (own.isPresent()) {
-                byListener.put(listener.name(), open(own.get()));
+                byListener.put(
+                        listener.name(), new LayeredAcl(byPath.get(own.get()), stored, false));
             }
-            used.add(byListener.getOrDefault(listener.name(), fallback));
+            inUse.add(byListener.getOrDefault(listener.name(), fallback));
         }
-        inUse = List.copyOf(used);
     }
 
-    private AclFile open(Path path) throws AclException {
-        for (AclFile file : files) {
-            if (file.path().equals(path)) {
-                return file;
-            }
+    /** Reads the files. Blocks on them. */
+    public static ListenerAcls open(CarillonConfig config, StoredRules stored) throws AclException {
+        Set<Path> paths = new LinkedHashSet<>();
+        config.find(AclKeys.FILE).ifPresent(paths::add);
+        config.listeners().values().forEach(each -> each.access().aclFile().ifPresent(paths::add));
+        Map<Path, AclFile> files = new LinkedHashMap<>();
+        for (Path path : paths) {
+            files.put(path, AclFile.open(path, config.get(AclKeys.MOSQUITTO_SEMANTICS)));
         }
-        files.add(AclFile.open(path, mosquittoSemantics));
-        return files.getLast();
+        return new ListenerAcls(config, files, stored);
+    }
+
+    /** The same files with other stored rules, for a dry run. */
+    public ListenerAcls with(StoredRules other) {
+        return new ListenerAcls(config, byPath, other);
+    }
+
+    public long fingerprint(Path file) {
+        return Objects.requireNonNull(byPath.get(file)).fingerprint();
     }
 
     public List<AclFile> files() {
-        return List.copyOf(files);
+        return files;
+    }
+
+    /** Whether a deny rule matches on every listener, so that no allow rule could help. */
+    public boolean deniesPublishEverywhere(
+            Identity identity, Topic topic, QoS qos, boolean retain) {
+        Operation publish = new Operation.Publish(topic.name(), qos, retain);
+        return inUse.stream().allMatch(each -> each.hasDenyRule(identity, publish));
     }
 
     /** For stored wills and retained messages, which do not record their publisher's listener. */
@@ -140,7 +167,7 @@ public final class ListenerAcls implements Authorizer {
 
     @Override
     public long generation() {
-        long sum = 0;
+        long sum = stored.generation();
         for (int i = 0; i < files.size(); i++) {
             sum += files.get(i).generation();
         }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,31 @@ final class OrderedRules implements Policy {
     @Override
     public int count() {
         return rules.size();
+    }
+
+    @Override
+    public Stream<String> describe() {
+        return rules.stream().map(this::text);
+    }
+
+    private String text(OrderedRule rule) {
+        return (rule.line() == 0 ? "acl.mosquittoSemantics" : file + ":" + rule.line())
+                + ": "
+                + rule;
+    }
+
+    @Override
+    public boolean denies(Subject subject, Operation operation) {
+        OrderedRule rule =
+                switch (operation) {
+                    case Operation.Publish(String topic, QoS qos, boolean retain) ->
+                            first(Action.PUBLISH, new Request(subject, topic, topic, qos, retain));
+                    case Operation.Subscribe(TopicFilter filter, QoS qos) ->
+                            first(Action.SUBSCRIBE, request(subject, filter, qos));
+                    case Operation.Receive(String topic) ->
+                            first(Action.RECEIVE, Request.of(subject, topic));
+                };
+        return rule != null && !rule.allows();
     }
 
     @Override
@@ -141,8 +167,7 @@ final class OrderedRules implements Policy {
     private AccessDecision explain(Action action, Request request) {
         OrderedRule rule = first(action, request);
         if (rule != null) {
-            String place = rule.line() == 0 ? "acl.mosquittoSemantics" : file + ":" + rule.line();
-            return new AccessDecision(rule.allows(), place + ": " + rule);
+            return new AccessDecision(rule.allows(), text(rule));
         }
         return action == Action.CONNECT || action == Action.UNSUBSCRIBE
                 ? AccessDecision.UNRESTRICTED

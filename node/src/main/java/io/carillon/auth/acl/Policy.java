@@ -4,11 +4,18 @@ import io.carillon.auth.AccessDecision;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of one ACL file, however they are evaluated. Immutable. */
 interface Policy {
     int count();
+
+    /** Each rule with its place in the file. */
+    Stream<String> describe();
+
+    /** Whether a deny rule decides, as opposed to an allow rule or none. */
+    boolean denies(Subject subject, Operation operation);
 
     /** True if permissions depend on the client ID. */
     boolean goByClientId();

@@ -93,6 +93,6 @@ final class RuleIndex {
     private static Map<String, Rule[]> arrays(Map<String, List<Rule>> byName) {
         Map<String, Rule[]> arrays = HashMap.newHashMap(byName.size());
         byName.forEach((name, rules) -> arrays.put(name, rules.toArray(NONE)));
-        return arrays;
+        return arrays.isEmpty() ? Map.of() : arrays;
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 @AnyThread
 final class Rules implements Policy {
     private final String file;
-    private final int count;
+    private final String separator;
+    private final List<Rule> all;
     private final boolean byClientId;
     private final boolean byUserName;
     private final Groups groups;
@@ -34,8 +36,14 @@ final class Rules implements Policy {
      * @param groups the names of users by group
      */
     Rules(String file, Map<String, Set<String>> groups, List<Rule> rules) {
+        this(file, ":", groups, rules);
+    }
+
+    /** Messages put the {@code separator} between the name and a rule's number. */
+    Rules(String file, String separator, Map<String, Set<String>> groups, List<Rule> rules) {
         this.file = file;
-        this.count = rules.size();
+        this.separator = separator;
+        this.all = List.copyOf(rules);
         this.byClientId =
                 rules.stream()
                         .anyMatch(
@@ -56,7 +64,28 @@ final class Rules implements Policy {
 
     @Override
     public int count() {
-        return count;
+        return all.size();
+    }
+
+    @Override
+    public Stream<String> describe() {
+        return all.stream().map(rule -> decision(rule.allows(), rule).by());
+    }
+
+    @Override
+    public boolean denies(Subject subject, Operation operation) {
+        String topic = operation.topic();
+        return (operation instanceof Operation.Publish
+                        ? publishDenial(subject, topic)
+                        : subscribeDenial(subject, topic))
+                != null;
+    }
+
+    /** Whether an allow rule matches a part of the topics, whatever its limits. */
+    boolean allowsPartly(Subject subject, Operation operation) {
+        RuleIndex index =
+                operation instanceof Operation.Publish ? publishAllowed : subscribeAllowed;
+        return index.find(subject, rule -> rule.meets(subject, operation.topic())) != null;
     }
 
     @Override
@@ -118,7 +147,7 @@ final class Rules implements Policy {
     /** The rule that allows the topics with the most levels, if all topics are allowed. */
     private @Nullable Rule subscribeGrant(Subject subject, String filter, QoS qos) {
         AtomicReference<@Nullable Rule> last = new AtomicReference<>();
-        boolean all =
+        boolean covered =
                 TopicSets.all(
                         filter,
                         subscribeAllowed.levelsMax(),
@@ -131,7 +160,7 @@ final class Rules implements Policy {
                                                             && rule.matches(subject, topic)));
                             return last.getPlain() != null;
                         });
-        return all ? last.getPlain() : null;
+        return covered ? last.getPlain() : null;
     }
 
     /** What {@link #mayPublish} answers, and by which rule. */
@@ -177,7 +206,12 @@ final class Rules implements Policy {
         boolean less = rule.allows() && !allowed;
         return new AccessDecision(
                 allowed,
-                file + ":" + rule.line() + ": " + rule + (less ? ", which is not enough" : ""));
+                file
+                        + separator
+                        + rule.line()
+                        + ": "
+                        + rule
+                        + (less ? ", which is not enough" : ""));
     }
 
     private AccessDecision nothingAllows(String topics) {

@@ -1,20 +1,21 @@
 package io.carillon.auth.password;
 
 import io.carillon.auth.Proof;
-import java.util.Optional;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client knew a user's password: that counts until the file has another hash for it, or the user
- * no more.
- */
-record KnownPassword(PasswordFile file, String user, PasswordHash hash) implements Proof {
+/** A client knew the password behind a hash. Revoked when the user no longer has that hash. */
+public record KnownPassword(Credentials credentials, String user, String hash) implements Proof {
     @Override
     public @Nullable String whyWithdrawn() {
-        Optional<User> now = file.users().find(user);
-        if (now.isEmpty()) {
-            return "user " + user + " was removed";
+        List<User> valid = credentials.valid();
+        for (User each : valid) {
+            if (each.texts().contains(hash)) {
+                return null;
+            }
         }
-        return now.get().has(hash) ? null : "the password of user " + user + " has changed";
+        return valid.isEmpty()
+                ? "user " + user + " was removed"
+                : "the password of user " + user + " has changed";
     }
 }

@@ -11,6 +11,7 @@ import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,34 +19,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks user name and password against a file. A name that the file doesn't have takes as long as
- * one that it has, so that nobody can find out by the clock.
+ * Checks a user name and password. A failure takes as long for an unknown user as for a known one.
  */
 @AnyThread
 public final class PasswordCheck implements CredentialCheck {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.password");
     private static final byte[] NO_PASSWORD = {};
 
-    private final PasswordFile file;
+    /** Shared by all checks, because each {@link User} caches only one verified password. */
+    private static final KeyedHash KEYED = new KeyedHash();
+
+    private final UserSource users;
     private final HashPool pool;
     private final FailedAttempts failures;
     private final LoginCounts counts;
     private final boolean othersFollow;
-    private final KeyedHash keyed = new KeyedHash();
 
     /**
-     * A check against that file.
+     * Creates the check.
      *
-     * @param othersFollow whether a user that the file doesn't have may be known to a later check;
-     *     else it is refused
+     * @param othersFollow whether an unknown user is left to the next check instead of rejected
      */
     public PasswordCheck(
-            PasswordFile file,
+            UserSource users,
             HashPool pool,
             FailedAttempts failures,
             LoginCounts counts,
             boolean othersFollow) {
-        this.file = file;
+        this.users = users;
         this.pool = pool;
         this.failures = failures;
         this.counts = counts;
@@ -64,18 +65,39 @@ public final class PasswordCheck implements CredentialCheck {
             answer.accept(Optional.empty());
             return;
         }
+        var _ =
+                users.lookup(name)
+                        .whenComplete(
+                                (credentials, failure) -> {
+                                    if (failure != null) {
+                                        answer.accept(Optional.of(Refused.unavailable(failure)));
+                                    } else if (users.isInUse() || !credentials.valid().isEmpty()) {
+                                        check(login, name, credentials, answer);
+                                    } else {
+                                        answer.accept(Optional.empty());
+                                    }
+                                });
+    }
+
+    private void check(
+            Login login,
+            String name,
+            Credentials credentials,
+            Consumer<Optional<AuthResult.Final>> answer) {
         byte[] password = login.password() == null ? NO_PASSWORD : login.password();
-        Optional<User> user = file.users().find(name);
-        // First of all: whoever guesses a user's password can't keep that user out.
-        if (user.isPresent() && user.get().hasProven(password, keyed)) {
-            counts.remembered().increment();
-            answer.accept(Optional.of(accepted(login, user.get())));
-            return;
+        List<User> valid = credentials.valid();
+        // Before the rate limit, so that an attacker cannot lock the user out.
+        for (User user : valid) {
+            if (user.hasProven(password, KEYED)) {
+                (user.hasSecret() ? counts.accepted() : counts.remembered()).increment();
+                answer.accept(Optional.of(accepted(login, credentials, user)));
+                return;
+            }
         }
-        Refused refusal = refusal(attempt(login, name, user, password), user.isPresent());
+        Refused refusal = refusal(attempt(login, name, valid, password), !valid.isEmpty());
         if (refusal == null) {
             pool.run(
-                    () -> answer.accept(hashed(login, name, password)),
+                    () -> answer.accept(hashed(login, name, credentials, password)),
                     () -> answer.accept(Optional.of(busy())));
         } else {
             answer.accept(Optional.of(refusal));
@@ -83,9 +105,9 @@ public final class PasswordCheck implements CredentialCheck {
     }
 
     private static LoginAttempt attempt(
-            Login login, String name, Optional<User> user, byte[] password) {
+            Login login, String name, List<User> valid, byte[] password) {
         return LoginAttempt.of(
-                login, name, user.map(known -> known.bind(password)).orElse(password));
+                login, name, valid.isEmpty() ? password : valid.getFirst().bind(password));
     }
 
     /** Why a password is not hashed; null if it is. */
@@ -102,15 +124,15 @@ public final class PasswordCheck implements CredentialCheck {
         return failures.refusal(attempt);
     }
 
-    private Optional<AuthResult.Final> hashed(Login login, String name, byte[] password) {
+    private Optional<AuthResult.Final> hashed(
+            Login login, String name, Credentials credentials, byte[] password) {
         try {
-            Users users = file.users();
-            Optional<User> user = users.find(name);
-            LoginAttempt attempt = attempt(login, name, user, password);
-            // Again: of many attempts at once the first ones have failed by now.
-            Refused refusal = refusal(attempt, user.isPresent());
+            List<User> valid = credentials.valid();
+            LoginAttempt attempt = attempt(login, name, valid, password);
+            // Concurrent attempts may have failed while this one was queued.
+            Refused refusal = refusal(attempt, !valid.isEmpty());
             return refusal == null
-                    ? judge(login, attempt, user, user.orElse(users.decoy(name)), password)
+                    ? judge(login, attempt, credentials, password)
                     : Optional.of(refusal);
         } catch (RuntimeException e) {
             LOG.error("the password of {} could not be checked", name, e);
@@ -120,21 +142,22 @@ public final class PasswordCheck implements CredentialCheck {
     }
 
     private Optional<AuthResult.Final> judge(
-            Login login,
-            LoginAttempt attempt,
-            Optional<User> user,
-            @Nullable User hashed,
-            byte[] password) {
+            Login login, LoginAttempt attempt, Credentials credentials, byte[] password) {
         long begin = System.nanoTime();
-        boolean right = hashed != null && hashed.hasPassword(password);
+        List<User> valid = credentials.valid();
+        Optional<User> user = valid.stream().filter(each -> each.hasPassword(password)).findFirst();
+        User decoy = users.decoys().decoy(attempt.user());
+        if (user.isEmpty() && decoy != null && valid.stream().allMatch(User::hasSecret)) {
+            var _ = decoy.hasPassword(password);
+        }
         counts.checks().add(System.nanoTime() - begin);
-        if (user.isPresent() && right) {
-            user.get().prove(password, keyed);
+        if (user.isPresent()) {
+            user.get().prove(password, KEYED);
             failures.succeeded(attempt);
             counts.accepted().increment();
-            return Optional.of(accepted(login, user.get()));
+            return Optional.of(accepted(login, credentials, user.get()));
         }
-        if (user.isEmpty() && othersFollow) {
+        if (valid.isEmpty() && othersFollow) {
             return Optional.empty();
         }
         failures.add(attempt);
@@ -142,13 +165,13 @@ public final class PasswordCheck implements CredentialCheck {
         return Optional.of(
                 new Refused(
                         ReasonCode.BAD_USER_NAME_OR_PASSWORD,
-                        user.isPresent()
-                                ? "wrong password of user " + attempt.user()
-                                : "there is no user " + attempt.user() + " in " + file.path()));
+                        valid.isEmpty()
+                                ? "there is no user " + attempt.user() + " with a password"
+                                : "wrong password of user " + attempt.user()));
     }
 
-    private Accepted accepted(Login login, User user) {
-        return new Accepted(Identity.of(user.name(), login, file.proof(user.name(), user.best())));
+    private static Accepted accepted(Login login, Credentials credentials, User user) {
+        return new Accepted(Identity.of(user.name(), login, credentials.proof(user, user.best())));
     }
 
     private Refused busy() {

@@ -1,11 +1,12 @@
 package io.carillon.auth.password;
 
-import io.carillon.auth.Proof;
 import io.carillon.loop.AnyThread;
 import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -15,8 +16,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,13 +32,19 @@ import org.slf4j.LoggerFactory;
  * taken up whole or not at all.
  */
 @AnyThread
-public final class PasswordFile {
+public final class PasswordFile implements UserSource {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.password");
     private static final long BYTES_MAX = 64L << 20;
+
+    /** A smaller file is cheap to replace, which is atomic. */
+    private static final long APPEND_BYTES_MIN = 16 << 10;
 
     private final Path path;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Users users = Users.NONE;
+
+    /** The file's attributes when {@link #users} last matched it. */
+    private List<Object> loaded = List.of();
 
     private PasswordFile(Path path) {
         this.path = path;
@@ -46,6 +57,7 @@ public final class PasswordFile {
      */
     public static PasswordFile open(Path path) throws PasswordFileException {
         PasswordFile file = new PasswordFile(path);
+        file.loaded = file.stamp();
         file.users = file.parse(file.read());
         LOG.info("users: {} of {}", file.users.all().size(), path);
         return file;
@@ -65,9 +77,20 @@ public final class PasswordFile {
         listeners.add(listener);
     }
 
-    /** That a client knows the password behind a hash that this file has for a user. */
-    public Proof proof(String user, PasswordHash hash) {
-        return new KnownPassword(this, user, hash);
+    @Override
+    public CompletableFuture<Credentials> lookup(String name) {
+        return CompletableFuture.completedFuture(
+                () -> users.find(name).map(List::of).orElse(List.of()));
+    }
+
+    @Override
+    public boolean isInUse() {
+        return true;
+    }
+
+    @Override
+    public Users decoys() {
+        return users;
     }
 
     /**
@@ -77,7 +100,9 @@ public final class PasswordFile {
      */
     public synchronized @Nullable String reload() {
         try {
+            List<Object> stamp = stamp();
             use(parse(read()));
+            loaded = stamp;
             LOG.info("users read anew: {} of {}", users.all().size(), path);
             return null;
         } catch (PasswordFileException e) {
@@ -88,12 +113,7 @@ public final class PasswordFile {
 
     /** Hashes of a new password for the file: takes part of a second of CPU. */
     public static List<String> hash(byte[] password, boolean scram) {
-        List<String> hashes = new ArrayList<>(List.of(Argon2Hash.of(password).toString()));
-        if (scram) {
-            hashes.add(ScramKeys.of("SHA-256", password).toString());
-            hashes.add(ScramKeys.of("SHA-512", password).toString());
-        }
-        return hashes;
+        return NewPassword.chosen(password).hash(scram, Optional.empty());
     }
 
     /**
@@ -107,15 +127,97 @@ public final class PasswordFile {
      */
     public synchronized boolean set(String user, List<String> hashes) throws PasswordFileException {
         PasswordLine.checkUser(user);
-        String text = read();
-        boolean known = parse(text).find(user).isPresent();
-        if (known || !hashes.isEmpty()) {
-            String changed = PasswordLine.replace(text, user, hashes);
-            Users next = parse(changed);
-            write(changed);
-            use(next);
-        }
+        refresh();
+        boolean known = users.find(user).isPresent();
+        setAll(Map.of(user, hashes));
         return known;
+    }
+
+    /** Like {@link #set} for several users, with at most one write. */
+    public synchronized void setAll(Map<String, List<String>> hashesByUser)
+            throws PasswordFileException {
+        refresh();
+        Map<String, List<String>> changes = new TreeMap<>(hashesByUser);
+        changes.entrySet().removeIf(each -> hashes(each.getKey()).equals(each.getValue()));
+        if (changes.isEmpty()) {
+            return;
+        }
+        var first = changes.entrySet().iterator().next();
+        if (changes.size() == 1
+                && hashes(first.getKey()).isEmpty()
+                && append(User.parse(first.getKey(), first.getValue()))) {
+            return;
+        }
+        String changed = PasswordLine.replace(read(), changes);
+        Users next = parse(changed);
+        write(changed);
+        loaded = List.of();
+        use(next);
+    }
+
+    /** Empty if the file does not have the user. */
+    public List<String> hashes(String user) {
+        return users.find(user).map(User::texts).orElse(List.of());
+    }
+
+    /** Reads the file if it has changed. */
+    public synchronized void refresh() throws PasswordFileException {
+        List<Object> stamp = stamp();
+        if (stamp.isEmpty() || !stamp.equals(loaded)) {
+            use(parse(read()));
+            loaded = stamp;
+        }
+    }
+
+    private List<Object> stamp() {
+        try {
+            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+            return List.of(file.lastModifiedTime(), file.size(), String.valueOf(file.fileKey()));
+        } catch (IOException _) {
+            return List.of();
+        }
+    }
+
+    /** Adds a user without parsing or rewriting the others; false if the file must be replaced. */
+    private boolean append(User user) throws PasswordFileException {
+        // Nodes on one host may share the file.
+        try (FileChannel channel =
+                        FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                FileLock _ = channel.lock()) {
+            long size = channel.size();
+            if (size < APPEND_BYTES_MIN || !stamp().equals(loaded) || !endsWithNewline(channel)) {
+                return false;
+            }
+            ByteBuffer lines =
+                    StandardCharsets.UTF_8.encode(
+                            PasswordLine.replace("", Map.of(user.name(), user.texts())));
+            if (size + lines.remaining() > BYTES_MAX) {
+                throw new PasswordFileException(path + " is full; create stored users instead");
+            }
+            try {
+                while (lines.hasRemaining()) {
+                    channel.write(lines, size + lines.position());
+                }
+                channel.force(true);
+            } catch (IOException e) {
+                channel.truncate(size);
+                throw e;
+            }
+            loaded = stamp();
+        } catch (OverlappingFileLockException _) {
+            return false;
+        } catch (IOException e) {
+            throw notReplaced(e);
+        }
+        use(users.with(user));
+        return true;
+    }
+
+    /** False for UTF-16, too. */
+    private static boolean endsWithNewline(FileChannel channel) throws IOException {
+        ByteBuffer end = ByteBuffer.allocate(2);
+        channel.read(end, channel.size() - 2);
+        return end.get(0) != 0 && end.get(1) == '\n';
     }
 
     /**
@@ -126,7 +228,7 @@ public final class PasswordFile {
      */
     public synchronized void checkChange(String user) throws PasswordFileException {
         PasswordLine.checkUser(user);
-        parse(read());
+        refresh();
         try {
             Files.delete(newFile(path.toRealPath()));
         } catch (IOException e) {

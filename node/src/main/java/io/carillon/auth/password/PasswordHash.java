@@ -5,7 +5,7 @@ import io.carillon.loop.AnyThread;
 /** The stored hash of a password: enough to check it. Each kind bounds what a check costs. */
 @AnyThread
 public sealed interface PasswordHash
-        permits Argon2Hash, BcryptHash, DigestHash, Pbkdf2Hash, SaltedHash, ScramKeys {
+        permits Argon2Hash, BcryptHash, DigestHash, Pbkdf2Hash, SaltedHash, ScramKeys, SecretHash {
     /** What operators call its kind. */
     String kind();
 
@@ -31,6 +31,8 @@ public sealed interface PasswordHash
             return DigestHash.parse(text);
         } else if (text.startsWith(ScramKeys.PREFIX)) {
             return ScramKeys.parse(text);
+        } else if (text.startsWith(SecretHash.PREFIX)) {
+            return SecretHash.parse(text);
         }
         throw new PasswordFileException(
                 "no hash of a known kind (argon2id, bcrypt, $7$ or $6$ of mosquitto_passwd,"

@@ -4,6 +4,8 @@ import io.carillon.text.TextFile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +46,8 @@ record PasswordLine(String user, String hash) {
         return end < 0 ? text : text.substring(0, end).strip();
     }
 
-    private static boolean isOf(String line, String user) {
-        int colon = line.indexOf(':');
-        return colon >= 0 && TextFile.strip(line.substring(0, colon)).equals(user);
+    private static String userOf(String line) {
+        return TextFile.strip(line.substring(0, Math.max(0, line.indexOf(':'))));
     }
 
     /**
@@ -68,26 +69,26 @@ record PasswordLine(String user, String hash) {
     }
 
     /**
-     * The text with these hashes as the only ones of a user, where the first of them stood or else
-     * at the end. All other lines stay as they are, those with errors, too.
+     * Replaces the lines of users in place, and appends new users. All other lines are kept.
      *
-     * @param hashes none to remove the user
+     * @param changes the new hashes by user; none removes the user
      */
-    static String replace(String text, String user, List<String> hashes) {
+    static String replace(String text, Map<String, List<String>> changes) {
+        Map<String, List<String>> remaining = new TreeMap<>(changes);
         List<String> lines = new ArrayList<>();
-        int at = -1;
         for (String line : split(text)) {
-            if (isOf(line, user)) {
-                at = at < 0 ? lines.size() : at;
-            } else {
+            String user = userOf(line);
+            List<String> hashes = remaining.remove(user);
+            if (hashes != null) {
+                hashes.forEach(hash -> lines.add(user + ":" + hash));
+            } else if (!changes.containsKey(user)) {
                 lines.add(line);
             }
         }
-        if (at < 0) {
-            // Before the end of the last line, or behind a last line without one.
-            at = lines.getLast().isEmpty() ? lines.size() - 1 : lines.size();
+        if (!remaining.isEmpty() && !lines.isEmpty() && lines.getLast().isEmpty()) {
+            lines.removeLast();
         }
-        lines.addAll(at, hashes.stream().map(hash -> user + ":" + hash).toList());
+        remaining.forEach((user, hashes) -> hashes.forEach(hash -> lines.add(user + ":" + hash)));
         String changed = String.join("\n", lines);
         return changed.isEmpty() || changed.endsWith("\n") ? changed : changed + "\n";
     }

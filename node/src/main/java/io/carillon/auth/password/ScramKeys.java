@@ -56,10 +56,13 @@ public record ScramKeys(
     }
 
     static ScramKeys of(String digest, byte[] password) {
-        byte[] salt = Fields.random(SALT_BYTES);
-        byte[] salted = Digests.pbkdf2(digest, prepared(password), salt, ITERATIONS);
+        return of(digest, password, Fields.random(SALT_BYTES), ITERATIONS);
+    }
+
+    static ScramKeys of(String digest, byte[] password, byte[] salt, int iterations) {
+        byte[] salted = Digests.pbkdf2(digest, prepared(password), salt, iterations);
         return new ScramKeys(
-                digest, ITERATIONS, salt, storedKey(digest, salted), serverKey(digest, salted));
+                digest, iterations, salt, storedKey(digest, salted), serverKey(digest, salted));
     }
 
     /** The method of enhanced authentication that these keys are for. */

@@ -5,11 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.carillon.auth.KeyedHash;
 import io.carillon.loop.AnyThread;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A user of the password file, with a hash of each kind that the file has for it. */
+/** A user name with the hashes of one password. */
 @AnyThread
 public final class User {
     private final String name;
@@ -28,6 +29,33 @@ public final class User {
         this.name = name;
         this.texts = List.copyOf(texts);
         this.hashes = List.copyOf(hashes);
+    }
+
+    /** Parses at least one hash. */
+    public static User parse(String name, List<String> texts) throws PasswordFileException {
+        List<PasswordHash> hashes = new ArrayList<>();
+        for (String text : texts) {
+            PasswordHash hash = PasswordHash.parse(text);
+            if (hashes.stream().anyMatch(other -> Users.isSameUse(other, hash))) {
+                throw new PasswordFileException(
+                        "a user has one password hash, and one for each SCRAM method");
+            }
+            hashes.add(hash);
+        }
+        return new User(name, texts, hashes);
+    }
+
+    /** The hashes in the format of the password file. */
+    public List<String> texts() {
+        return texts;
+    }
+
+    public boolean hasScram() {
+        return hashes.stream().anyMatch(ScramKeys.class::isInstance);
+    }
+
+    boolean hasSecret() {
+        return best() instanceof SecretHash;
     }
 
     public String name() {
@@ -52,9 +80,8 @@ public final class User {
         return texts.equals(others);
     }
 
-    /** True if that is one of its hashes, and not one that was replaced. */
-    boolean has(PasswordHash hash) {
-        return hashes.contains(hash);
+    String text(PasswordHash hash) {
+        return texts.get(hashes.indexOf(hash));
     }
 
     /** Checks a password; takes up to seconds of CPU. */
@@ -75,8 +102,11 @@ public final class User {
         proven = keyed.of(name.getBytes(UTF_8), password);
     }
 
-    /** True if it is the password that was right last; costs a microsecond. */
+    /** The fast check: true for its generated secret, or the last verified password. */
     boolean hasProven(byte[] password, KeyedHash keyed) {
+        if (hasSecret()) {
+            return hasPassword(password);
+        }
         byte[] known = proven;
         return known != null
                 && MessageDigest.isEqual(known, keyed.of(name.getBytes(UTF_8), password));
@@ -84,9 +114,11 @@ public final class User {
 
     /** SCRAM's keys check a password too, where there is nothing else. */
     PasswordHash best() {
-        return hashes.stream()
-                .filter(hash -> !(hash instanceof ScramKeys))
-                .findFirst()
-                .orElse(hashes.getFirst());
+        for (PasswordHash hash : hashes) {
+            if (!(hash instanceof ScramKeys)) {
+                return hash;
+            }
+        }
+        return hashes.getFirst();
     }
 }

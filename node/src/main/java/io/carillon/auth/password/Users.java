@@ -1,8 +1,14 @@
 package io.carillon.auth.password;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.loop.AnyThread;
+import io.carillon.metadata.MetadataRow;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,20 +22,21 @@ import org.jspecify.annotations.Nullable;
 /** All users of a password file at one moment. Immutable. */
 @AnyThread
 public final class Users {
-    static final Users NONE = new Users(new TreeMap<>(), "", Map.of());
+    public static final Users NONE = new Users(List.of(), "", Map.of());
 
-    private final Map<String, User> byName;
+    private static final Comparator<User> BY_NAME =
+            Comparator.comparing(User::name, MetadataRow.KEY_ORDER);
+
     private final List<User> sorted;
 
     private final String secret;
+    private long fingerprint;
 
     /** By SCRAM method. */
     private final Map<String, List<ScramKeys>> examples;
 
-    private Users(
-            SortedMap<String, User> users, String secret, Map<String, List<ScramKeys>> examples) {
-        this.byName = new HashMap<>(users);
-        this.sorted = List.copyOf(users.values());
+    private Users(List<User> sorted, String secret, Map<String, List<ScramKeys>> examples) {
+        this.sorted = Collections.unmodifiableList(sorted);
         this.secret = secret;
         this.examples = Map.copyOf(examples);
     }
@@ -72,17 +79,17 @@ public final class Users {
                 throw new PasswordFileException("line " + number + ": " + e.getMessage());
             }
         }
-        SortedMap<String, User> users = new TreeMap<>();
+        SortedMap<String, User> users = new TreeMap<>(MetadataRow.KEY_ORDER);
         texts.forEach(
                 (name, lines) -> {
-                    User known = before.byName.get(name);
+                    User known = before.find(name).orElse(null);
                     users.put(
                             name,
                             known != null && known.hasHashes(lines)
                                     ? known
                                     : new User(name, lines, hashes.getOrDefault(name, List.of())));
                 });
-        return new Users(users, secret(texts.values()), examples);
+        return new Users(List.copyOf(users.values()), secret(texts.values()), examples);
     }
 
     /**
@@ -103,14 +110,48 @@ public final class Users {
     }
 
     /** One password to log in with, and one set of keys for each SCRAM method. */
-    private static boolean isSameUse(PasswordHash one, PasswordHash other) {
+    static boolean isSameUse(PasswordHash one, PasswordHash other) {
         return one instanceof ScramKeys || other instanceof ScramKeys
                 ? one.kind().equals(other.kind())
                 : true;
     }
 
     public Optional<User> find(String name) {
-        return Optional.ofNullable(byName.get(name));
+        int index = indexOf(name);
+        return index < 0 ? Optional.empty() : Optional.of(sorted.get(index));
+    }
+
+    private int indexOf(String name) {
+        return Collections.binarySearch(sorted, new User(name, List.of(), List.of()), BY_NAME);
+    }
+
+    /** A single user, whose hash is also the {@link #secret}. */
+    public static Users of(User user) {
+        return new Users(List.of(user), user.texts().getFirst(), Map.of());
+    }
+
+    /** These users and a new one. */
+    Users with(User added) {
+        List<User> all = new ArrayList<>(sorted);
+        all.add(-indexOf(added.name()) - 1, added);
+        return new Users(all, secret, examples);
+    }
+
+    /** Equal for files with the same users and hashes, whatever their order and comments. */
+    public synchronized long fingerprint() {
+        if (fingerprint == 0) {
+            for (User user : sorted) {
+                for (String hash : user.texts()) {
+                    fingerprint +=
+                            ByteBuffer.wrap(
+                                            Digests.digest(
+                                                    "SHA-256",
+                                                    (user.name() + ":" + hash).getBytes(UTF_8)))
+                                    .getLong();
+                }
+            }
+        }
+        return fingerprint;
     }
 
     /** All, by name. */

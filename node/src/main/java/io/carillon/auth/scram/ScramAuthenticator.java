@@ -2,24 +2,27 @@ package io.carillon.auth.scram;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.carillon.auth.AuthResult;
 import io.carillon.auth.EnhancedAuthenticator;
 import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Login;
-import io.carillon.auth.Proof;
+import io.carillon.auth.password.Credentials;
 import io.carillon.auth.password.Digests;
 import io.carillon.auth.password.LoginCounts;
-import io.carillon.auth.password.PasswordFile;
 import io.carillon.auth.password.ScramKeys;
+import io.carillon.auth.password.UserSource;
 import io.carillon.auth.password.Users;
 import io.carillon.loop.AnyThread;
+import io.carillon.mqtt.packet.ReasonCode;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * SCRAM with the users of a password file that have keys for it. A step costs some microseconds:
- * the long hash is the client's.
+ * SCRAM for the users that have keys for it. A step costs some microseconds: the long hash is the
+ * client's.
  */
 @AnyThread
 public final class ScramAuthenticator implements EnhancedAuthenticator {
@@ -27,7 +30,7 @@ public final class ScramAuthenticator implements EnhancedAuthenticator {
     private static final int ITERATIONS = 16_384;
 
     private final String digest;
-    private final PasswordFile file;
+    private final UserSource source;
     private final FailedAttempts failures;
     private final LoginCounts counts;
     private final byte[] secret = new byte[32];
@@ -38,9 +41,9 @@ public final class ScramAuthenticator implements EnhancedAuthenticator {
      * @param digest {@code SHA-256} or {@code SHA-512}
      */
     public ScramAuthenticator(
-            String digest, PasswordFile file, FailedAttempts failures, LoginCounts counts) {
+            String digest, UserSource source, FailedAttempts failures, LoginCounts counts) {
         this.digest = digest;
-        this.file = file;
+        this.source = source;
         this.failures = failures;
         this.counts = counts;
         new SecureRandom().nextBytes(secret);
@@ -53,6 +56,13 @@ public final class ScramAuthenticator implements EnhancedAuthenticator {
 
     @Override
     public Exchange begin(Login login) {
+        if (!source.isInUse()) {
+            return (_, answer) ->
+                    answer.accept(
+                            new AuthResult.Refused(
+                                    ReasonCode.BAD_AUTHENTICATION_METHOD,
+                                    method() + " is unavailable: no user has a password"));
+        }
         return new ScramExchange(this, login, failures, counts);
     }
 
@@ -60,19 +70,20 @@ public final class ScramAuthenticator implements EnhancedAuthenticator {
         return digest;
     }
 
-    /** That a client has the key which belongs to these. */
-    Proof proof(String user, ScramKeys keys) {
-        return file.proof(user, keys);
+    CompletableFuture<Credentials> lookup(String user) {
+        return source.lookup(user);
     }
 
     /**
      * The keys of a user; if it has none, some that no password fits and that look like its own.
      */
-    ScramKeys keys(String user) {
-        Users users = file.users();
+    ScramKeys keys(String user, Credentials credentials) {
         // Made in any case, so that the time doesn't tell either.
-        ScramKeys madeUp = madeUp(user, users);
-        return users.find(user).flatMap(known -> known.scram(method())).orElse(madeUp);
+        ScramKeys madeUp = madeUp(user, source.decoys());
+        return credentials.valid().stream()
+                .findFirst()
+                .flatMap(known -> known.scram(method()))
+                .orElse(madeUp);
     }
 
     /**

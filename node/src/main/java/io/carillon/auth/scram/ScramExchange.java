@@ -11,30 +11,39 @@ import io.carillon.auth.FailedAttempts;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
 import io.carillon.auth.LoginAttempt;
+import io.carillon.auth.Proof;
+import io.carillon.auth.password.Credentials;
 import io.carillon.auth.password.Digests;
 import io.carillon.auth.password.LoginCounts;
 import io.carillon.auth.password.ScramKeys;
-import io.carillon.loop.OnEventLoop;
+import io.carillon.auth.password.User;
+import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One client's log-in by SCRAM: its first message, our challenge, its proof, ours. */
-@OnEventLoop
+@AnyThread
 final class ScramExchange implements EnhancedAuthenticator.Exchange {
     private static final int NONCE_BYTES = 18;
 
     /** The state after the first message and our answer to it. */
-    private record Challenged(ScramText.First first, ScramKeys keys, String nonce, String sent) {}
+    private record Challenged(
+            ScramText.First first,
+            Credentials credentials,
+            ScramKeys keys,
+            String nonce,
+            String sent) {}
 
     private final ScramAuthenticator method;
     private final Login login;
     private final FailedAttempts failures;
     private final LoginCounts counts;
-    private @Nullable Challenged challenged;
+    private volatile @Nullable Challenged challenged;
 
     ScramExchange(
             ScramAuthenticator method, Login login, FailedAttempts failures, LoginCounts counts) {
@@ -49,28 +58,34 @@ final class ScramExchange implements EnhancedAuthenticator.Exchange {
         AuthResult result;
         try {
             Challenged before = challenged;
-            result =
-                    before == null
-                            ? challenge(ScramText.First.parse(data))
-                            : judge(before, ScramText.Final.parse(data));
+            if (before == null) {
+                ScramText.First first = ScramText.First.parse(data);
+                var _ =
+                        method.lookup(first.user())
+                                .thenApply(found -> challenge(first, found))
+                                .exceptionally(Refused::unavailable)
+                                .thenAccept(answer);
+                return;
+            }
+            result = judge(before, ScramText.Final.parse(data));
         } catch (ScramText.Malformed e) {
             result = new Refused(ReasonCode.PROTOCOL_ERROR, String.valueOf(e.getMessage()));
         }
         answer.accept(result);
     }
 
-    private AuthResult challenge(ScramText.First first) {
+    private AuthResult challenge(ScramText.First first, Credentials credentials) {
         Refused heldOff = failures.refusal(attempt(first.user()));
         if (heldOff != null) {
             return heldOff;
         }
-        ScramKeys keys = method.keys(first.user());
+        ScramKeys keys = method.keys(first.user(), credentials);
         byte[] random = new byte[NONCE_BYTES];
         new SecureRandom().nextBytes(random);
         String nonce = first.nonce() + Base64.getEncoder().encodeToString(random);
         String salt = Base64.getEncoder().encodeToString(keys.salt());
         String sent = "r=" + nonce + ",s=" + salt + ",i=" + keys.iterations();
-        challenged = new Challenged(first, keys, nonce, sent);
+        challenged = new Challenged(first, credentials, keys, nonce, sent);
         return new Challenge(sent.getBytes(UTF_8));
     }
 
@@ -88,25 +103,30 @@ final class ScramExchange implements EnhancedAuthenticator.Exchange {
         }
         byte[] signed =
                 (before.first().bare() + "," + before.sent() + "," + last.signed()).getBytes(UTF_8);
-        if (!isProof(last.proof(), before.keys(), signed)) {
-            failures.add(attempt(user));
-            counts.refused().increment();
-            // Not "bad user name or password": a DISCONNECT can't say that.
-            return new Refused(
-                    ReasonCode.NOT_AUTHORIZED,
-                    "wrong password of user "
-                            + user
-                            + ", or it has no keys for "
-                            + method.method()
-                            + " in the password file");
+        List<User> valid = before.credentials().valid();
+        for (User each : valid) {
+            ScramKeys keys = each.scram(method.method()).orElse(before.keys());
+            if (isProof(last.proof(), keys, signed) && each.scram(method.method()).isPresent()) {
+                return accept(user, before.credentials().proof(each, keys), keys, signed);
+            }
         }
+        if (valid.isEmpty()) { // the same time and errors as for a known user
+            var _ = isProof(last.proof(), before.keys(), signed);
+        }
+        failures.add(attempt(user));
+        counts.refused().increment();
+        // A DISCONNECT cannot carry "bad user name or password".
+        return new Refused(
+                ReasonCode.NOT_AUTHORIZED,
+                "wrong password of user " + user + ", or it has no keys for " + method.method());
+    }
+
+    private Accepted accept(String user, Proof proof, ScramKeys keys, byte[] signed) {
         failures.succeeded(attempt(user));
         counts.accepted().increment();
-        byte[] ours = Digests.hmac(method.digest(), before.keys().serverKey(), signed);
+        byte[] ours = Digests.hmac(method.digest(), keys.serverKey(), signed);
         String signature = "v=" + Base64.getEncoder().encodeToString(ours);
-        return new Accepted(
-                Identity.of(user, login, method.proof(user, before.keys())),
-                signature.getBytes(UTF_8));
+        return new Accepted(Identity.of(user, login, proof), signature.getBytes(UTF_8));
     }
 
     /** A proof is another one each time, also of the same password. */

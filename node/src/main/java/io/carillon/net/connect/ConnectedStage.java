@@ -22,6 +22,7 @@ import io.carillon.mqtt.packet.Subscribe;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Unsuback;
 import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.mqtt.packet.Will;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
@@ -40,6 +41,7 @@ import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.publish.PublishFlow;
 import io.carillon.net.publish.PublishPermission;
+import io.carillon.net.publish.PublishTarget;
 import io.carillon.net.subscribe.DurableLink;
 import io.carillon.net.subscribe.SessionLink;
 import io.carillon.net.subscribe.SubscribeFlow;
@@ -49,10 +51,13 @@ import io.carillon.shard.api.Attached;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Serves a client that was let in, until the connection ends. */
 @OnEventLoop
 public final class ConnectedStage implements Stage {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.net");
     private static final Pingresp PINGRESP = new Pingresp();
     private static final String MISSED =
             "this node was partitioned from the cluster: messages may be missing; subscribe again";
@@ -65,6 +70,7 @@ public final class ConnectedStage implements Stage {
     private final ReceiveQuota quota;
     private final @Nullable KeepAlive keepAlive;
     private final @Nullable ProofExpiry proofExpiry;
+    private final @Nullable PublishTarget usersWill;
     private @Nullable PublishFlow publish;
     private @Nullable ReAuthentication reAuthentication;
     private final long sessionExpirySecondsMax;
@@ -104,6 +110,11 @@ public final class ConnectedStage implements Stage {
                         : new TransientLink(connection, broker, client, negotiated, quota);
         this.broker = broker;
         this.open = open;
+        Will will = negotiated.connect().will();
+        this.usersWill =
+                will == null || client.identity().userName() == null
+                        ? null
+                        : new PublishTarget(will.message().topic(), will.qos(), will.retain());
         this.sessionExpirySecondsMax = broker.limits().sessionExpirySecondsMax();
         this.tellsReasons = negotiated.connect().properties().requestProblemInformation();
         this.receiveMaximum = negotiated.connect().properties().receiveMaximum();
@@ -275,7 +286,21 @@ public final class ConnectedStage implements Stage {
         if (publish != null) {
             publish.ended();
         }
-        session.ended(dropWill, sessionExpirySeconds);
+        session.ended(dropWill || isWillRevoked(), sessionExpirySeconds);
+    }
+
+    /** The shard checks wills too, but it cannot wait to read a stored user's rules. */
+    private boolean isWillRevoked() {
+        if (usersWill == null
+                || !broker.access().hasStoredUsers()
+                || usersWill.isAllowed(broker.access(), client.identity())) {
+            return false;
+        }
+        LOG.info(
+                "dropping the will of client {}: it may not publish to {}",
+                client.id(),
+                usersWill.topic());
+        return true;
     }
 
     @Override
@@ -381,5 +406,9 @@ public final class ConnectedStage implements Stage {
                 ConnectionDetails.traffic(connection),
                 ConnectionDetails.paused(connection),
                 session instanceof TransientLink here ? here.describe(subscriptions) : null);
+    }
+
+    public List<PublishTarget> recentPublishes() {
+        return publish == null ? List.of() : publish.recentPublishes();
     }
 }

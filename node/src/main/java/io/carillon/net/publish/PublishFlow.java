@@ -23,6 +23,7 @@ import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.Match;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -300,5 +301,9 @@ public final class PublishFlow implements AckQueue.Sink {
         if (throttle != null) {
             throttle.stop();
         }
+    }
+
+    public List<PublishTarget> recentPublishes() {
+        return routes.used();
     }
 }

@@ -8,6 +8,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.topic.LiveMatch;
 import io.carillon.topic.Match;
 import io.carillon.topic.TopicTrie;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A connection's cache entry for a topic that its client publishes to. */
@@ -30,7 +31,7 @@ final class PublishRoute {
     }
 
     boolean allows(QoS qos, boolean retain, Access access, Identity identity) {
-        int bit = 1 << qos.level() + (retain ? 4 : 0);
+        int bit = bit(qos, retain);
         if ((asked & bit) == 0) {
             asked |= bit;
             if (PublishPermission.toPublish(access, identity, topic, qos, retain)) {
@@ -38,6 +39,21 @@ final class PublishRoute {
             }
         }
         return (allowed & bit) != 0;
+    }
+
+    private static int bit(QoS qos, boolean retain) {
+        return 1 << (qos.level() + (retain ? 4 : 0));
+    }
+
+    /** What the client has published here. */
+    Stream<PublishTarget> used() {
+        return Stream.of(QoS.values())
+                .flatMap(
+                        qos ->
+                                Stream.of(
+                                        new PublishTarget(topic, qos, false),
+                                        new PublishTarget(topic, qos, true)))
+                .filter(each -> (allowed & bit(each.qos(), each.retain())) != 0);
     }
 
     /** Whom a message is for at this moment. */

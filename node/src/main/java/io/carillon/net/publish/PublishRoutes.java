@@ -3,6 +3,9 @@ package io.carillon.net.publish;
 import io.carillon.auth.Access;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Topic;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,5 +44,14 @@ final class PublishRoutes {
             slots[slot] = route;
         }
         return route;
+    }
+
+    List<PublishTarget> used() {
+        return routes == null
+                ? List.of()
+                : Arrays.stream(routes)
+                        .filter(Objects::nonNull)
+                        .flatMap(PublishRoute::used)
+                        .toList();
     }
 }

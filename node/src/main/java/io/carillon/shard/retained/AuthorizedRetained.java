@@ -8,11 +8,16 @@ import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RetainedSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Retained messages but those whose publishers have lost the right to publish them. */
 public record AuthorizedRetained(RetainedSource source, PublishRights rights)
         implements RetainedSource {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     @Override
     public RetainedQuery retained(TopicFilter filter) {
@@ -21,15 +26,38 @@ public record AuthorizedRetained(RetainedSource source, PublishRights rights)
 
     @Override
     public void read(RetainedQuery query, Consumer<RetainedPage> sink) {
-        source.read(query, page -> sink.accept(new RetainedPage(rightful(page), page.next())));
+        source.read(query, rights.allowsAll() ? sink : page -> filter(page, sink));
     }
 
-    private List<RetainedRow> rightful(RetainedPage page) {
-        return page.rows().stream().filter(this::isRightful).toList();
+    private void filter(RetainedPage page, Consumer<RetainedPage> sink) {
+        List<CompletableFuture<Boolean>> checks = page.rows().stream().map(this::check).toList();
+        var _ =
+                CompletableFuture.allOf(checks.toArray(CompletableFuture<?>[]::new))
+                        .whenComplete(
+                                (_, failure) -> {
+                                    if (failure != null) {
+                                        LOG.warn(
+                                                "withholding retained messages whose publishers cannot be authorized: {}",
+                                                failure.getMessage());
+                                    }
+                                    List<RetainedRow> allowed =
+                                            IntStream.range(0, checks.size())
+                                                    .filter(
+                                                            i ->
+                                                                    checks.get(i)
+                                                                            .exceptionally(
+                                                                                    _ -> false)
+                                                                            .join())
+                                                    .mapToObj(page.rows()::get)
+                                                    .toList();
+                                    sink.accept(new RetainedPage(allowed, page.next()));
+                                });
     }
 
-    private boolean isRightful(RetainedRow row) {
+    private CompletableFuture<Boolean> check(RetainedRow row) {
         Author author = row.author();
-        return author == null || rights.mayPublish(author, row.message().topic(), row.qos(), true);
+        return author == null
+                ? CompletableFuture.completedFuture(true)
+                : rights.mayRetain(author, row.message().topic(), row.qos());
     }
 }

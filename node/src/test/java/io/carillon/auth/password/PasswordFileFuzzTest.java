@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.testing.Cost;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Any text is a file of users or a {@link PasswordFileException}, and nothing else; a user that is
@@ -32,12 +33,12 @@ final class PasswordFileFuzzTest {
             return;
         }
         String name = users.all().isEmpty() ? "ann" : users.all().getLast().name();
-        String changed = PasswordLine.replace(text, name, List.of(HASH));
+        String changed = PasswordLine.replace(text, Map.of(name, List.of(HASH)));
         Users more = Users.parse(changed, users);
         if (!more.find(name).orElseThrow().hasHashes(List.of(HASH))) {
             throw new AssertionError("has other hashes:\n" + changed);
         }
-        Users fewer = Users.parse(PasswordLine.replace(changed, name, List.of()), more);
+        Users fewer = Users.parse(PasswordLine.replace(changed, Map.of(name, List.of())), more);
         if (fewer.find(name).isPresent() || fewer.all().size() != more.all().size() - 1) {
             throw new AssertionError(name + " is not removed from:\n" + changed);
         }

@@ -19,7 +19,15 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for access rules. */
-@Command(name = "acl", description = "Manages authorization rules (the ACL).")
+@Command(
+        name = "acl",
+        description = "Manages authorization rules (the ACL).",
+        subcommands = {
+            AclRuleCommands.ListRules.class,
+            AclRuleCommands.Allow.class,
+            AclRuleCommands.Deny.class,
+            AclRuleCommands.Remove.class
+        })
 final class AclCommand {
     private static final int FAILED = 1;
 
@@ -143,7 +151,7 @@ final class AclCommand {
         return ruling.getAllowed() ? Cell.good("yes") : Cell.bad("no");
     }
 
-    private AclServiceBlockingStub stub() {
+    AclServiceBlockingStub stub() {
         return AclServiceGrpc.newBlockingStub(ctl.calls());
     }
 }

@@ -30,6 +30,14 @@ final class PasswordInput {
         return password;
     }
 
+    static String readText(String user) {
+        ByteString password = read(user);
+        if (!password.isValidUtf8()) {
+            throw new Problem("with these options the password must be UTF-8 text");
+        }
+        return password.toStringUtf8();
+    }
+
     private static ByteString ask(Console console, String user) {
         char[] first = typed(console, "Password for " + user + ": ");
         char[] again = typed(console, "Confirm password: ");

@@ -38,6 +38,8 @@ final class Subcommands {
         ALL.put("log", LogCommand::new);
         ALL.put("cert", CertCommand::new);
         ALL.put("acl", AclCommand::new);
+        ALL.put("group", GroupCommand::new);
+        ALL.put("access", AccessCommand::new);
         ALL.put(BACKUP, BackupCommand::new);
         ALL.put("import", ImportCommand::new);
         ALL.put("context", ContextCommand::new);

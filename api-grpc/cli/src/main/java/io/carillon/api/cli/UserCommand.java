@@ -1,25 +1,35 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.cli.connect.Problem;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.ChangeUserResponse;
 import io.carillon.api.v1.ChangedNode;
+import io.carillon.api.v1.GetUserRequest;
 import io.carillon.api.v1.ListUsersRequest;
 import io.carillon.api.v1.ListUsersResponse;
+import io.carillon.api.v1.PutUserRequest;
+import io.carillon.api.v1.PutUserResponse;
 import io.carillon.api.v1.ReloadUsersRequest;
 import io.carillon.api.v1.ReloadUsersResponse;
 import io.carillon.api.v1.ReloadedUsers;
 import io.carillon.api.v1.RemoveUserRequest;
+import io.carillon.api.v1.RotatePasswordRequest;
 import io.carillon.api.v1.SetPasswordRequest;
+import io.carillon.api.v1.UpdateUserRequest;
 import io.carillon.api.v1.User;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.carillon.api.v1.UserServiceGrpc.UserServiceBlockingStub;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +37,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for users with passwords. */
-@Command(name = "user", description = "Manages password users in auth.passwords.file on all nodes.")
+@Command(
+        name = "user",
+        description = "Manages users on all nodes.",
+        subcommands = UserImportCommand.class)
 final class UserCommand {
     private static final int FAILED = 1;
 
@@ -38,36 +51,115 @@ final class UserCommand {
     @Command(description = "Lists users.")
     void list(
             @Mixin Listing listing,
+            @Option(
+                            names = "--group",
+                            paramLabel = "GROUP",
+                            defaultValue = "",
+                            description = "Only members of this group.")
+                    String group,
+            @Option(names = "--disabled", description = "Only disabled users.") boolean disabled,
             @Parameters(
                             arity = "0..1",
                             paramLabel = "NAME",
                             defaultValue = "",
                             description = "Name pattern; * matches any characters.")
                     String name) {
+        ListUsersRequest.Builder request =
+                ListUsersRequest.newBuilder().setName(name).setGroup(group);
+        if (disabled) {
+            request.setDisabled(true);
+        }
         listing.run(
                 ctl,
                 () -> {
-                    ListUsersResponse found =
-                            listing.read(
-                                    ctl,
-                                    ListUsersRequest.newBuilder().setName(name).build(),
-                                    stub()::listUsers);
-                    Table table = new Table("!USER", "PASSWORD", "MISSING AT");
+                    ListUsersResponse found = listing.read(ctl, request.build(), stub()::listUsers);
+                    Table table = new Table("!USER", "PASSWORD", "GROUPS", "STATE", "MISSING AT");
                     for (User user : found.getUsersList()) {
                         table.row(
                                 user.getName(),
                                 String.join(", ", user.getHashesList()),
+                                String.join(", ", user.getGroupsList()),
+                                state(user),
                                 Cell.bad(String.join(", ", user.getMissingAtList())));
                     }
                     ctl.out().show(found, table);
                 });
     }
 
+    @Command(description = "Shows a user and its own ACL rules.")
+    void show(@Parameters(paramLabel = "NAME") String name) {
+        User user = stub().getUser(GetUserRequest.newBuilder().setName(name).build());
+        Table table = new Table("!USER", "PASSWORD", "KEPT IN", "GROUPS", "STATE", "DESCRIPTION");
+        table.row(
+                user.getName(),
+                String.join(", ", user.getHashesList()),
+                user.getStoredPassword() || user.getHashesCount() == 0 ? "store" : "file",
+                String.join(", ", user.getGroupsList()),
+                state(user),
+                user.getDescription());
+        if (user.getRulesCount() == 0) {
+            ctl.out().show(user, table);
+        } else {
+            ctl.out().show(user, table, AclRuleCommands.table(user.getRulesList()));
+        }
+    }
+
+    private static Cell state(User user) {
+        if (user.getDisabled()) {
+            return Cell.bad("disabled");
+        }
+        return user.hasOverlapEnds()
+                ? Cell.notable(
+                        "old password valid until "
+                                + Instant.ofEpochSecond(user.getOverlapEnds().getSeconds()))
+                : Cell.good("enabled");
+    }
+
     @Command(description = "Adds a user. Prompts for the password or reads it from standard input.")
     int add(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--scram", description = "Also store SCRAM credentials.")
-                    boolean scram) {
+            @Option(names = "--scram", description = "Also store SCRAM credentials.") boolean scram,
+            @Option(
+                            names = "--generate",
+                            description = "Generate a device secret and print it once.")
+                    boolean generate,
+            @Option(
+                            names = "--no-password",
+                            description = "For clients with a certificate, JWT or webhook.")
+                    boolean noPassword,
+            @Option(
+                            names = "--group",
+                            paramLabel = "GROUP",
+                            description = "Add it to this group; may be repeated.")
+                    @Nullable List<String> groups,
+            @Option(
+                            names = "--description",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "A note for operators.")
+                    String description,
+            @Option(
+                            names = "--stored",
+                            description =
+                                    "Use the metadata store even if auth.passwords.file is set. Implied by --generate, --no-password, --group and --description.")
+                    boolean stored) {
+        if (generate && noPassword) {
+            throw new Problem(
+                    Problem.Kind.WRONG_ARGUMENTS, "give either --generate or --no-password");
+        }
+        if (stored || generate || noPassword || groups != null || !description.isEmpty()) {
+            PutUserRequest.Builder created =
+                    PutUserRequest.newBuilder()
+                            .setName(name)
+                            .setScram(scram)
+                            .setGenerateSecret(generate)
+                            .setDescription(description)
+                            .addAllGroups(Objects.requireNonNullElse(groups, List.of()));
+            if (!generate && !noPassword) {
+                created.setPassword(PasswordInput.readText(name));
+            }
+            return report(stub().createUser(created.build()), "User " + name + " is added.");
+        }
         AddUserRequest.Builder user = AddUserRequest.newBuilder().setName(name).setScram(scram);
         check(calls -> calls.addUser(user.clone().setValidateOnly(true).build()));
         return tell(
@@ -84,13 +176,99 @@ final class UserCommand {
                             names = "--scram",
                             description =
                                     "Also store SCRAM credentials; implied if the user already has them.")
-                    boolean scram) {
+                    boolean scram,
+            @Option(
+                            names = "--generate",
+                            description = "Generate a device secret and print it once.")
+                    boolean generate,
+            @Option(
+                            names = "--overlap",
+                            paramLabel = "DURATION",
+                            description =
+                                    "Keep the old password valid for this long, such as 12h or 7d.")
+                    @Nullable String overlap) {
+        if (generate || overlap != null) {
+            RotatePasswordRequest.Builder rotation =
+                    RotatePasswordRequest.newBuilder()
+                            .setName(name)
+                            .setScram(scram)
+                            .setGenerateSecret(generate);
+            if (overlap != null) {
+                rotation.getOverlapBuilder().setSeconds(BanCommand.duration(overlap).toSeconds());
+            }
+            if (!generate) {
+                rotation.setPassword(PasswordInput.readText(name));
+            }
+            return report(
+                    stub().rotatePassword(rotation.build()),
+                    "The password of " + name + " is changed.");
+        }
         SetPasswordRequest.Builder user =
                 SetPasswordRequest.newBuilder().setName(name).setScram(scram);
         check(calls -> calls.setPassword(user.clone().setValidateOnly(true).build()));
         return tell(
                 stub().setPassword(user.setPassword(PasswordInput.read(name)).build()),
                 "The password of " + name + " is changed");
+    }
+
+    @Command(description = "Disconnects a user's clients and rejects its logins.")
+    void disable(@Parameters(paramLabel = "NAME") String name, @Mixin DryRun dryRun) {
+        change(UpdateUserRequest.newBuilder().setName(name).setDisabled(true), dryRun, "disabled");
+    }
+
+    @Command(description = "Enables a disabled user.")
+    void enable(@Parameters(paramLabel = "NAME") String name) {
+        change(
+                UpdateUserRequest.newBuilder().setName(name).setDisabled(false),
+                new DryRun(),
+                "enabled");
+    }
+
+    @Command(description = "Changes a user's groups or description, or ends a password overlap.")
+    void update(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--add-group", paramLabel = "GROUP", description = "May be repeated.")
+                    @Nullable List<String> added,
+            @Option(
+                            names = "--remove-group",
+                            paramLabel = "GROUP",
+                            description = "May be repeated.")
+                    @Nullable List<String> removed,
+            @Option(
+                            names = "--description",
+                            paramLabel = "TEXT",
+                            description = "A note for operators.")
+                    @Nullable String description,
+            @Option(names = "--end-overlap", description = "Invalidate the old password now.")
+                    boolean endOverlap,
+            @Mixin DryRun dryRun) {
+        UpdateUserRequest.Builder request =
+                UpdateUserRequest.newBuilder()
+                        .setName(name)
+                        .setEndOverlap(endOverlap)
+                        .addAllAddGroups(Objects.requireNonNullElse(added, List.of()))
+                        .addAllRemoveGroups(Objects.requireNonNullElse(removed, List.of()));
+        change(
+                description == null ? request : request.setDescription(description),
+                dryRun,
+                "updated");
+    }
+
+    private void change(UpdateUserRequest.Builder request, DryRun dryRun, String outcome) {
+        dryRun.report(
+                ctl,
+                stub().updateUser(request.setDryRun(dryRun.enabled).build()),
+                "User " + request.getName() + " is " + outcome + ".");
+    }
+
+    /** A secret is alone on standard output, for scripts. */
+    private int report(PutUserResponse done, String sentence) {
+        DryRun.noteLagging(ctl, done.getLaggingNodesList());
+        if (!done.getSecret().isEmpty()) {
+            ctl.out().note(sentence + " Save its secret now; it cannot be shown again.");
+        }
+        ctl.out().done(done, done.getSecret().isEmpty() ? sentence : done.getSecret());
+        return 0;
     }
 
     @Command(description = "Removes a user and disconnects its clients.")
@@ -137,6 +315,7 @@ final class UserCommand {
     }
 
     private int tell(ChangeUserResponse done, String what) {
+        DryRun.noteLagging(ctl, done.getLaggingNodesList());
         int failed = noteFailures(done);
         int changed = done.getNodesCount() - failed;
         ctl.out().done(done, what + (failed == 0 ? "." : " on only " + changed + " nodes."));

@@ -1,7 +1,8 @@
-package io.carillon.admin;
+package io.carillon.admin.user;
 
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Handlers;
+import io.carillon.admin.reply.MetadataCalls;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.AclRuling;
 import io.carillon.api.v1.CheckAclRequest;
@@ -9,6 +10,7 @@ import io.carillon.api.v1.ReloadAclRequest;
 import io.carillon.api.v1.ReloadedAcl;
 import io.carillon.auth.Access;
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.AccountCheck;
 import io.carillon.auth.Grant;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Proof;
@@ -27,9 +29,14 @@ import java.util.stream.Collectors;
 /**
  * Checks and reloads this node's access rules.
  *
- * @param files the ACL files; empty if every client may do everything
+ * @param files the ACL files
  */
-public record AccessRules(String node, Access access, List<AclFile> files, Set<String> listeners) {
+public record AclAnswers(
+        String node,
+        Access access,
+        AccountCheck accounts,
+        List<AclFile> files,
+        Set<String> listeners) {
 
     public void register(Handlers handlers) {
         handlers.on(ReloadAclRequest.class, _ -> reload());
@@ -67,11 +74,16 @@ public record AccessRules(String node, Access access, List<AclFile> files, Set<S
                 files.isEmpty() || !asked.getListener().isEmpty()
                         ? "no ACL is configured"
                         : "acl.file is not set; name a listener to check its own ACL";
+        Identity identity = MetadataCalls.await(accounts.attach(identity(asked)));
+        String denied = accounts.whyDenied(identity);
         AccessDecision decision;
         try {
-            decision = decision(asked, identity(asked), QoS.of(asked.getQos()));
+            decision = decision(asked, identity, QoS.of(asked.getQos()));
         } catch (InvalidTopic e) {
             throw new Refused(Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+        if (denied != null) {
+            decision = new AccessDecision(false, denied);
         }
         return AclRuling.newBuilder()
                 .setNode(node)
@@ -104,6 +116,6 @@ public record AccessRules(String node, Access access, List<AclFile> files, Set<S
                 new InetSocketAddress(0),
                 asked.getListener(),
                 new Grant(Set.copyOf(asked.getGroupsList()), null, null, null),
-                Proof.LASTING);
+                asked.getUser().isEmpty() ? Proof.ANONYMOUS : Proof.LASTING);
     }
 }

@@ -1,13 +1,16 @@
-package io.carillon.api.server;
+package io.carillon.admin.user;
 
 import io.carillon.api.Refused;
 import io.carillon.api.between.Coverage;
 import io.carillon.api.between.FindUsers;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.between.UsersHere;
+import io.carillon.api.server.MergedPage;
+import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.ListUsersRequest;
 import io.carillon.api.v1.ListUsersResponse;
 import io.carillon.api.v1.User;
+import io.carillon.metadata.MetadataRow;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +18,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A page of the users of all nodes, by name. */
-final class UserPage {
-    private UserPage() {}
+/** A page of the users in the password files of all nodes, by name. */
+final class FileUserPage {
+    private FileUserPage() {}
 
     static ListUsersResponse read(NodeFanOut nodes, ListUsersRequest request) throws Refused {
         int size = MergedPage.size(request.getPageSize());
@@ -29,7 +32,8 @@ final class UserPage {
                         .build();
         NodeFanOut.Said said =
                 nodes.ask(NodeQuestion.newBuilder().setFindUsers(question).build()).understood();
-        MergedPage<User> all = new MergedPage<>(Comparator.comparing(User::getName));
+        MergedPage<User> all =
+                new MergedPage<>(Comparator.comparing(User::getName, MetadataRow.KEY_ORDER));
         Map<String, Set<String>> missingAt = new HashMap<>();
         said.answers()
                 .forEach(

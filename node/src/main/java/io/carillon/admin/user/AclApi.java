@@ -1,22 +1,55 @@
-package io.carillon.api.server;
+package io.carillon.admin.user;
 
 import io.carillon.api.Refused;
 import io.carillon.api.between.NodeQuestion;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.server.Reply;
+import io.carillon.api.v1.AccessChange;
+import io.carillon.api.v1.AccessSettings;
+import io.carillon.api.v1.Acl;
 import io.carillon.api.v1.AclRuling;
 import io.carillon.api.v1.AclServiceGrpc.AclServiceImplBase;
 import io.carillon.api.v1.CheckAclRequest;
 import io.carillon.api.v1.CheckAclResponse;
+import io.carillon.api.v1.GetAccessSettingsRequest;
+import io.carillon.api.v1.GetAclRequest;
+import io.carillon.api.v1.PutAclRequest;
 import io.carillon.api.v1.ReloadAclRequest;
 import io.carillon.api.v1.ReloadAclResponse;
 import io.carillon.api.v1.ReloadedAcl;
+import io.carillon.api.v1.UpdateAccessSettingsRequest;
 import io.grpc.stub.StreamObserver;
 
-/** The calls for access rules: each node has a file of its own, so all are asked. */
+/** The gRPC service for authorization. Each node has its own ACL files, so checks go to all. */
 final class AclApi extends AclServiceImplBase {
     private final NodeFanOut nodes;
+    private final AclChanges stored;
 
-    AclApi(NodeFanOut nodes) {
+    AclApi(NodeFanOut nodes, AclChanges stored) {
         this.nodes = nodes;
+        this.stored = stored;
+    }
+
+    @Override
+    public void getAcl(GetAclRequest request, StreamObserver<Acl> caller) {
+        Reply.one(caller, () -> stored.get(request));
+    }
+
+    @Override
+    public void putAcl(PutAclRequest request, StreamObserver<AccessChange> caller) {
+        Reply.one(caller, () -> stored.put(request));
+    }
+
+    @Override
+    public void getAccessSettings(
+            GetAccessSettingsRequest request, StreamObserver<AccessSettings> caller) {
+        Reply.one(caller, () -> stored.settings());
+    }
+
+    @Override
+    public void updateAccessSettings(
+            UpdateAccessSettingsRequest request, StreamObserver<AccessChange> caller) {
+        Reply.one(caller, () -> stored.update(request));
     }
 
     @Override

@@ -1,6 +1,8 @@
-package io.carillon.api.server;
+package io.carillon.admin.user;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
@@ -14,6 +16,7 @@ import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.between.PasswordHashes;
 import io.carillon.api.between.SetUser;
 import io.carillon.api.between.UsersHere;
+import io.carillon.api.server.NodeFanOut;
 import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.ChangeUserResponse;
 import io.carillon.api.v1.ListUsersRequest;
@@ -21,23 +24,19 @@ import io.carillon.api.v1.ListUsersResponse;
 import io.carillon.api.v1.RemoveUserRequest;
 import io.carillon.api.v1.SetPasswordRequest;
 import io.carillon.api.v1.User;
-import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /** Users where nodes differ: one was away, or can't change its file. */
-final class UserApiTest {
+final class NodeFilesTest {
     private static final ByteString PASSWORD = ByteString.copyFromUtf8("pencil");
 
     private final Nodes nodes = new Nodes();
-    private final UserApi api = new UserApi(new NodeFanOut(nodes));
+    private final NodeFiles api = new NodeFiles(new NodeFanOut(nodes));
 
     /** Each has users with the kinds of their hashes, or is away. */
     private static final class Nodes implements BrokerControl {
@@ -116,18 +115,18 @@ final class UserApiTest {
     @Test
     void aNodeThatWasAwayGetsTheUserWithTheNextPassword() {
         Map<String, List<String>> away = nodes.users.remove("n2");
-        ChangeUserResponse added = call(api::addUser, add("ann", true));
+        ChangeUserResponse added = call(api::add, add("ann", true));
         assertEquals(List.of("", "n2 is away"), errors(added));
         nodes.users.put("n2", away);
 
-        ListUsersResponse listed = call(api::listUsers, ListUsersRequest.getDefaultInstance());
+        ListUsersResponse listed = call(api::list, ListUsersRequest.getDefaultInstance());
         assertEquals(List.of("n2"), listed.getUsers(0).getMissingAtList());
-        assertEquals(Status.Code.ALREADY_EXISTS, refusal(api::addUser, add("ann", false)));
+        assertEquals(Code.ALREADY_EXISTS, refusal(api::add, add("ann", false)));
 
         SetPasswordRequest password =
                 SetPasswordRequest.newBuilder().setName("ann").setPassword(PASSWORD).build();
         assertEquals(List.of("", ""), errors(call(api::setPassword, password)));
-        User ann = call(api::listUsers, ListUsersRequest.getDefaultInstance()).getUsers(0);
+        User ann = call(api::list, ListUsersRequest.getDefaultInstance()).getUsers(0);
         assertEquals(List.of("argon2id", "SCRAM-SHA-256"), ann.getHashesList());
         assertEquals(List.of(), ann.getMissingAtList());
     }
@@ -135,12 +134,12 @@ final class UserApiTest {
     @Test
     void whoIsNowhereIsNotFound() {
         RemoveUserRequest remove = RemoveUserRequest.newBuilder().setName("bob").build();
-        assertEquals(Status.Code.NOT_FOUND, refusal(api::removeUser, remove));
+        assertEquals(Code.NOT_FOUND, refusal(api::remove, remove));
         SetPasswordRequest password =
                 SetPasswordRequest.newBuilder().setName("bob").setPassword(PASSWORD).build();
-        assertEquals(Status.Code.NOT_FOUND, refusal(api::setPassword, password));
+        assertEquals(Code.NOT_FOUND, refusal(api::setPassword, password));
         nodes.users.get("n2").put("bob", List.of("bcrypt"));
-        assertEquals(List.of("", ""), errors(call(api::removeUser, remove)));
+        assertEquals(List.of("", ""), errors(call(api::remove, remove)));
         assertEquals(Map.of(), nodes.users.get("n2"));
     }
 
@@ -149,11 +148,11 @@ final class UserApiTest {
     void whoAsksFirstChangesNothing() {
         AddUserRequest add =
                 AddUserRequest.newBuilder().setName("ann").setValidateOnly(true).build();
-        assertEquals(List.of("", ""), errors(call(api::addUser, add)));
+        assertEquals(List.of("", ""), errors(call(api::add, add)));
         nodes.readOnly.add("n2");
-        assertEquals(List.of("", "n2 is read-only"), errors(call(api::addUser, add)));
+        assertEquals(List.of("", "n2 is read-only"), errors(call(api::add, add)));
         nodes.readOnly.add("n1");
-        assertEquals(Status.Code.FAILED_PRECONDITION, refusal(api::addUser, add));
+        assertEquals(Code.FAILED_PRECONDITION, refusal(api::add, add));
         assertEquals(Map.of("n1", Map.of(), "n2", Map.of()), nodes.users);
 
         SetPasswordRequest password =
@@ -162,10 +161,10 @@ final class UserApiTest {
                         .setScram(true)
                         .setValidateOnly(true)
                         .build();
-        assertEquals(Status.Code.NOT_FOUND, refusal(api::setPassword, password));
+        assertEquals(Code.NOT_FOUND, refusal(api::setPassword, password));
         nodes.users.get("n2").put("ann", List.of("bcrypt"));
-        assertEquals(Status.Code.ALREADY_EXISTS, refusal(api::addUser, add));
-        assertEquals(Status.Code.FAILED_PRECONDITION, refusal(api::setPassword, password));
+        assertEquals(Code.ALREADY_EXISTS, refusal(api::add, add));
+        assertEquals(Code.FAILED_PRECONDITION, refusal(api::setPassword, password));
         nodes.readOnly.clear();
         assertEquals(List.of("", ""), errors(call(api::setPassword, password)));
         assertEquals(Map.of(), nodes.users.get("n1"));
@@ -174,7 +173,7 @@ final class UserApiTest {
     @Test
     void anEmptyPasswordIsNone() {
         AddUserRequest add = AddUserRequest.newBuilder().setName("ann").build();
-        assertEquals(Status.Code.INVALID_ARGUMENT, refusal(api::addUser, add));
+        assertEquals(Code.INVALID_ARGUMENT, refusal(api::add, add));
     }
 
     private static AddUserRequest add(String name, boolean scram) {
@@ -189,33 +188,15 @@ final class UserApiTest {
         return response.getNodesList().stream().map(node -> node.getError()).toList();
     }
 
-    private static <Q, A> A call(BiConsumer<Q, StreamObserver<A>> method, Q request) {
-        Answer<A> answer = new Answer<>();
-        method.accept(request, answer);
-        return answer.values.getFirst();
+    private interface Call<Q, A> {
+        A run(Q request) throws Refused;
     }
 
-    private static <Q, A> Status.Code refusal(BiConsumer<Q, StreamObserver<A>> method, Q request) {
-        Answer<A> answer = new Answer<>();
-        method.accept(request, answer);
-        return Status.fromThrowable(answer.errors.getFirst()).getCode();
+    private static <Q, A> A call(Call<Q, A> method, Q request) {
+        return assertDoesNotThrow(() -> method.run(request));
     }
 
-    private static final class Answer<A> implements StreamObserver<A> {
-        final List<A> values = new ArrayList<>();
-        final List<Throwable> errors = new ArrayList<>();
-
-        @Override
-        public void onNext(A value) {
-            values.add(value);
-        }
-
-        @Override
-        public void onError(Throwable error) {
-            errors.add(error);
-        }
-
-        @Override
-        public void onCompleted() {}
+    private static <Q, A> Code refusal(Call<Q, A> method, Q request) {
+        return assertThrows(Refused.class, () -> method.run(request)).code();
     }
 }

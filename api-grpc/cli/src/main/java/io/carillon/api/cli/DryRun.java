@@ -1,0 +1,68 @@
+package io.carillon.api.cli;
+
+import com.google.protobuf.Message;
+import io.carillon.api.cli.output.Table;
+import io.carillon.api.v1.AccessChange;
+import io.carillon.api.v1.AccessImpact;
+import io.carillon.api.v1.PutUserResponse;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The option {@code --dry-run} of changes to users and permissions, and their output. */
+final class DryRun {
+    @Option(
+            names = "--dry-run",
+            description = "Change nothing; list the connected clients that would lose access.")
+    boolean enabled;
+
+    void report(Carillonctl ctl, AccessChange change, String done) {
+        change.getWarningsList().forEach(warning -> ctl.out().note("Warning: " + warning));
+        noteLagging(ctl, change.getLaggingNodesList());
+        report(ctl, change, change.getChanged(), change.getImpact(), done);
+    }
+
+    void report(Carillonctl ctl, PutUserResponse change, String done) {
+        noteLagging(ctl, change.getLaggingNodesList());
+        report(ctl, change, change.getChanged(), change.getImpact(), done);
+    }
+
+    private void report(
+            Carillonctl ctl, Message response, boolean changed, AccessImpact impact, String done) {
+        if (!enabled || !changed) {
+            ctl.out().done(response, changed ? done : "Nothing to change.");
+            return;
+        }
+        if (impact.getIncompleteNodesCount() > 0) {
+            ctl.out()
+                    .note(
+                            "Not all clients were checked on "
+                                    + String.join(", ", impact.getIncompleteNodesList())
+                                    + "; check cluster status or raise --timeout.");
+        }
+        String summary =
+                "Dry run. Connected clients that would lose access: " + impact.getClients();
+        if (impact.getClients() == 0) {
+            ctl.out().done(response, summary);
+            return;
+        }
+        Table table = new Table("!CLIENT", "USER", "NODE", "LOSES", "!TOPIC", "!BY");
+        impact.getLossesList()
+                .forEach(
+                        loss ->
+                                table.row(
+                                        loss.getClientId(),
+                                        loss.getUser(),
+                                        loss.getNode(),
+                                        loss.getAction(),
+                                        loss.getTopic(),
+                                        loss.getBy()));
+        ctl.out().show(response, table);
+        ctl.out().note(summary);
+    }
+
+    static void noteLagging(Carillonctl ctl, List<String> nodes) {
+        if (!nodes.isEmpty()) {
+            ctl.out().note("Committed. These nodes will catch up: " + String.join(", ", nodes));
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.carillon.api.cli;
+
+import io.carillon.api.cli.output.Cell;
+import io.carillon.api.cli.output.Table;
+import io.carillon.api.v1.DeleteGroupRequest;
+import io.carillon.api.v1.GetGroupRequest;
+import io.carillon.api.v1.GroupServiceGrpc;
+import io.carillon.api.v1.GroupServiceGrpc.GroupServiceBlockingStub;
+import io.carillon.api.v1.ListGroupsRequest;
+import io.carillon.api.v1.ListGroupsResponse;
+import io.carillon.api.v1.PutGroupRequest;
+import io.carillon.api.v1.UserGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Commands for groups of users. */
+@Command(
+        name = "group",
+        description = "Manages groups of users.",
+        footer = "Members: user update --add-group, user list --group. Rules: acl list --group.")
+final class GroupCommand {
+    @ParentCommand Carillonctl ctl;
+
+    @Command(description = "Lists groups.")
+    void list(
+            @Mixin Listing listing,
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "NAME",
+                            defaultValue = "",
+                            description = "Name pattern; * matches any characters.")
+                    String name) {
+        listing.run(
+                ctl,
+                () -> {
+                    ListGroupsResponse found =
+                            listing.read(
+                                    ctl,
+                                    ListGroupsRequest.newBuilder().setName(name).build(),
+                                    stub()::listGroups);
+                    Table table = new Table("!GROUP", ">RULES", "STATE", "DESCRIPTION");
+                    for (UserGroup group : found.getGroupsList()) {
+                        table.row(
+                                group.getName(),
+                                group.getRulesCount(),
+                                group.getDisabled() ? Cell.bad("disabled") : Cell.good("enabled"),
+                                group.getDescription());
+                    }
+                    ctl.out().show(found, table);
+                });
+    }
+
+    @Command(description = "Adds a group.")
+    void add(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--description",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "A note for operators.")
+                    String description) {
+        put(
+                PutGroupRequest.newBuilder()
+                        .setName(name)
+                        .setDescription(description)
+                        .setIfRevision(0),
+                new DryRun(),
+                "added");
+    }
+
+    @Command(description = "Disconnects all members and rejects their logins.")
+    void disable(@Parameters(paramLabel = "NAME") String name, @Mixin DryRun dryRun) {
+        put(current(name).setDisabled(true), dryRun, "disabled");
+    }
+
+    @Command(description = "Enables a disabled group.")
+    void enable(@Parameters(paramLabel = "NAME") String name) {
+        put(current(name).setDisabled(false), new DryRun(), "enabled");
+    }
+
+    @Command(description = "Removes a group and its rules, but not its members.")
+    void remove(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--yes", description = "Don't ask.") boolean yes,
+            @Mixin DryRun dryRun) {
+        ctl.confirm(yes || dryRun.enabled, "Removing the group " + name);
+        dryRun.report(
+                ctl,
+                stub().deleteGroup(
+                                DeleteGroupRequest.newBuilder()
+                                        .setName(name)
+                                        .setDryRun(dryRun.enabled)
+                                        .build()),
+                "Group " + name + " is removed.");
+    }
+
+    private PutGroupRequest.Builder current(String name) {
+        UserGroup group = stub().getGroup(GetGroupRequest.newBuilder().setName(name).build());
+        return PutGroupRequest.newBuilder()
+                .setName(name)
+                .setDescription(group.getDescription())
+                .addAllRules(group.getRulesList())
+                .setIfRevision(group.getRevision());
+    }
+
+    private void put(PutGroupRequest.Builder group, DryRun dryRun, String outcome) {
+        dryRun.report(
+                ctl,
+                stub().putGroup(group.setDryRun(dryRun.enabled).build()),
+                "Group " + group.getName() + " is " + outcome + ".");
+    }
+
+    private GroupServiceBlockingStub stub() {
+        return GroupServiceGrpc.newBlockingStub(ctl.calls());
+    }
+}

@@ -1,0 +1,188 @@
+package io.carillon.api.cli;
+
+import io.carillon.api.Refused;
+import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.users.UserImportReport;
+import io.carillon.api.users.UserList;
+import io.carillon.api.v1.ImportUsersRequest;
+import io.carillon.api.v1.ImportUsersResponse;
+import io.carillon.api.v1.ImportedUser;
+import io.carillon.api.v1.UserServiceGrpc;
+import io.grpc.StatusRuntimeException;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.apache.commons.csv.CSVFormat;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Uploads a user list in batches that each fit the request timeout. */
+@Command(
+        name = "import",
+        description = "Imports users from CSV with a header row, or from JSON Lines.",
+        footer =
+                "Fields: name, password, password_hash, groups, disabled, description. Valid lines are imported; exits with 1 if any line fails.")
+final class UserImportCommand implements Callable<Integer> {
+    private static final int FILE_BYTES_MAX = 100 << 20;
+    private static final int BATCH_USERS = 1_000;
+    private static final int BATCH_PASSWORDS = 10;
+    private static final int BATCH_BYTES = 512 << 10;
+
+    @ParentCommand UserCommand parent;
+
+    @Parameters(paramLabel = "FILE", description = "The list; - for standard input.")
+    String file = "";
+
+    @Option(
+            names = "--update",
+            description = "Set the given fields of existing users instead of skipping them.")
+    boolean update;
+
+    @Option(
+            names = "--generate",
+            paramLabel = "SECRETS",
+            description =
+                    "Generate secrets for lines without a password, and write them to this new CSV file.")
+    @Nullable Path secretsFile;
+
+    @Option(
+            names = "--no-password",
+            description = "Create users without credentials instead of reporting their lines.")
+    boolean noPassword;
+
+    @Option(names = "--dry-run", description = "Only validate and count.")
+    boolean dryRun;
+
+    private final UserImportReport report = new UserImportReport();
+    private final List<ImportedUser> batch = new ArrayList<>();
+    private int passwords;
+    private long bytes;
+    private boolean secretsFileCreated;
+
+    @Override
+    public Integer call() {
+        try {
+            UserList.read(read(), report, this::add);
+        } catch (Refused e) {
+            throw new Problem(file + ": " + e.getMessage());
+        }
+        upload();
+        ImportUsersResponse done = report.build();
+        var out = parent.ctl.out();
+        done.getErrorsList()
+                .forEach(
+                        error ->
+                                out.note(
+                                        file
+                                                + ", line "
+                                                + error.getLine()
+                                                + ": "
+                                                + error.getMessage()));
+        if (done.getIgnoredFieldsCount() > 0) {
+            out.note("Ignored fields: " + String.join(", ", done.getIgnoredFieldsList()));
+        }
+        out.done(
+                done,
+                "%s%d created, %d updated, %d skipped, %d failed."
+                        .formatted(
+                                dryRun ? "Dry run: " : "",
+                                done.getCreated(),
+                                done.getUpdated(),
+                                done.getSkipped(),
+                                done.getFailed()));
+        return done.getFailed() == 0 ? 0 : 1;
+    }
+
+    private byte[] read() {
+        try (InputStream in = file.equals("-") ? System.in : new FileInputStream(file)) {
+            byte[] content = in.readNBytes(FILE_BYTES_MAX + 1);
+            if (content.length > FILE_BYTES_MAX) {
+                throw new Problem(file + " is larger than 100 MiB; split it");
+            }
+            return content;
+        } catch (IOException e) {
+            throw new Problem("cannot read " + e.getMessage());
+        }
+    }
+
+    private void add(ImportedUser user) {
+        if (user.getSerializedSize() > BATCH_BYTES) {
+            report.fail(user.getLine(), "the line is longer than 512 KiB");
+            return;
+        }
+        batch.add(user);
+        bytes += user.getSerializedSize();
+        passwords += user.getPassword().isEmpty() ? 0 : 1;
+        if (batch.size() == BATCH_USERS || passwords == BATCH_PASSWORDS || bytes > BATCH_BYTES) {
+            upload();
+        }
+    }
+
+    private void upload() {
+        if (batch.isEmpty()) {
+            return;
+        }
+        saveSecrets(List.of()); // fails before any secret could be lost
+        try {
+            ImportUsersResponse done =
+                    UserServiceGrpc.newBlockingStub(parent.ctl.calls())
+                            .importUsers(
+                                    ImportUsersRequest.newBuilder()
+                                            .addAllUsers(batch)
+                                            .setUpdate(update)
+                                            .setGenerateSecrets(secretsFile != null)
+                                            .setAllowNoPassword(noPassword)
+                                            .setDryRun(dryRun)
+                                            .build());
+            saveSecrets(done.getSecretsList());
+            report.add(done);
+        } catch (StatusRuntimeException e) {
+            parent.ctl
+                    .out()
+                    .note(
+                            "The import stopped. Import line %d and all later lines again, with --update."
+                                    .formatted(batch.getFirst().getLine()));
+            throw e;
+        }
+        batch.clear();
+        passwords = 0;
+        bytes = 0;
+    }
+
+    private void saveSecrets(List<ImportUsersResponse.Secret> secrets) {
+        if (secretsFile == null || dryRun) {
+            return;
+        }
+        StringBuilder lines = new StringBuilder(secretsFileCreated ? "" : "name,secret\n");
+        secrets.forEach(
+                each ->
+                        lines.append(CSVFormat.RFC4180.format(each.getName(), each.getSecret()))
+                                .append('\n'));
+        try {
+            if (!secretsFileCreated) {
+                Files.createFile(
+                        secretsFile,
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")));
+                secretsFileCreated = true;
+            }
+            Files.writeString(
+                    secretsFile, lines, StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
+        } catch (FileAlreadyExistsException _) {
+            throw new Problem(secretsFile + " exists; name a new file for the secrets");
+        } catch (IOException e) {
+            throw new Problem("cannot write the secrets to " + secretsFile + ": " + e);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.carillon.api.users;
+
+import io.carillon.api.Refused;
+import io.carillon.api.v1.ImportedUser;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Reads users from CSV with a header row. The header determines the delimiter. */
+final class CsvUsers {
+    private static final Pattern DELIMITER = Pattern.compile("[,;\\t|]");
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
+
+    /** Titles, Excel's delimiter hint and comments may precede the header. */
+    private static final int PREAMBLE_LINES_MAX = 20;
+
+    private final List<@Nullable UserField> columns = new ArrayList<>();
+    private final UserImportReport report;
+    private final Consumer<ImportedUser> users;
+
+    private CsvUsers(UserImportReport report, Consumer<ImportedUser> users) {
+        this.report = report;
+        this.users = users;
+    }
+
+    static void read(String text, UserImportReport report, Consumer<ImportedUser> users)
+            throws Refused {
+        long skipped =
+                text.lines().limit(PREAMBLE_LINES_MAX).takeWhile(line -> !isHeader(line)).count();
+        if (text.lines().skip(skipped).findFirst().filter(CsvUsers::isHeader).isEmpty()) {
+            throw missingHeader(1);
+        }
+        CSVFormat format = format(text.lines().skip(skipped).findFirst().orElse(""));
+        CsvUsers reader = new CsvUsers(report, users);
+        long line = skipped + 1;
+        try (BufferedReader in = new BufferedReader(new StringReader(text))) {
+            for (long i = 0; i < skipped; i++) {
+                var _ = in.readLine();
+            }
+            CSVParser parser = format.parse(in);
+            for (CSVRecord row : parser) {
+                reader.row(line, row.toList());
+                line = skipped + parser.getCurrentLineNumber() + 1;
+            }
+        } catch (IOException | UncheckedIOException _) {
+            report.fail(line, "unbalanced quotes; this line and all later ones were not read");
+        }
+        if (reader.columns.isEmpty()) {
+            throw missingHeader(line);
+        }
+    }
+
+    private static boolean isHeader(String line) {
+        return DELIMITER
+                .splitAsStream(line)
+                .anyMatch(cell -> UserField.of(cell.replace("\"", "")) == UserField.NAME);
+    }
+
+    /** Spaces after delimiters are padding only if the header has them too. */
+    private static CSVFormat format(String header) {
+        String unquoted = QUOTED.matcher(header).replaceAll("x");
+        Matcher found = DELIMITER.matcher(unquoted);
+        String delimiter = found.find() ? found.group() : ",";
+        return CSVFormat.RFC4180
+                .builder()
+                .setDelimiter(delimiter)
+                .setIgnoreSurroundingSpaces(unquoted.contains(delimiter + " "))
+                .get();
+    }
+
+    private void row(long line, List<String> cells) throws Refused {
+        if (cells.stream().allMatch(String::isBlank)) {
+            return;
+        }
+        if (columns.isEmpty()) {
+            header(line, cells);
+            return;
+        }
+        try {
+            users.accept(user(cells).setLine(line).build());
+        } catch (Refused e) {
+            report.fail(line, e.getMessage());
+        }
+    }
+
+    private void header(long line, List<String> headings) throws Refused {
+        for (String heading : headings) {
+            UserField field = UserField.of(heading);
+            if (field == null) {
+                report.ignore(heading.strip());
+            } else if (columns.contains(field)) {
+                throw UserList.invalid(
+                        "line " + line + ": two columns give the " + field + "; rename one");
+            }
+            columns.add(field);
+        }
+        if (!columns.contains(UserField.NAME)) {
+            throw missingHeader(line);
+        }
+    }
+
+    private ImportedUser.Builder user(List<String> cells) throws Refused {
+        ImportedUser.Builder user = ImportedUser.newBuilder();
+        for (int i = 0; i < cells.size(); i++) {
+            if (i >= columns.size() && !cells.get(i).isBlank()) {
+                throw UserList.invalid(
+                        "%d fields, but the header has %d; quote values that contain the delimiter"
+                                .formatted(cells.size(), columns.size()));
+            }
+            UserField field = i < columns.size() ? columns.get(i) : null;
+            if (field != null) {
+                field.set(user, cells.get(i));
+            }
+        }
+        return user;
+    }
+
+    private static Refused missingHeader(long line) {
+        return UserList.invalid(
+                "line "
+                        + line
+                        + ": expected a header with a name column, such as name,password,groups");
+    }
+}

@@ -1,0 +1,115 @@
+package io.carillon.api.users;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.api.Refused;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class UserListTest {
+    private final UserImportReport report = new UserImportReport();
+
+    private List<String> read(byte[] file) throws Refused {
+        List<String> users = new ArrayList<>();
+        UserList.read(
+                file,
+                report,
+                user ->
+                        users.add(
+                                user.getName()
+                                        + "/"
+                                        + user.getPassword()
+                                        + "/"
+                                        + user.getGroupsList()
+                                        + "/"
+                                        + user.getDisabled()));
+        return users;
+    }
+
+    private List<String> errors() {
+        return report.build().getErrorsList().stream()
+                .map(error -> error.getLine() + " " + error.getMessage())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name,password,groups,disabled\n007,\" ü,\"\"\",a;b,true",
+                "sep=;\r\nUser Name;Password;Groups;Disabled\r\n007;\" ü,\"\"\";a, b;TRUE\r\n;;;\r\n",
+                "#TYPE Object\n\"user_id\"\t\"secret\"\t\"group\"\t\"enabled\"\r007\t\" ü,\"\"\"\t\"a\nb\"\tno\r",
+                "Devices, March;;\n\n;name;password;groups;disabled\n0;007;\" ü,\"\"\";a|b;1;\n",
+                "name, password, groups, disabled\n007 , \" ü,\"\"\", a;b, yes\n",
+                "\n{\"username\":\"007\",\"password\":\" ü,\\\"\",\"groups\":[\"a\",\"b\"],\"disabled\":true,\"hash\":null,\"x\":{}}\r\n"
+            })
+    void dialectsAndEncodingsGiveTheSameUser(String text) throws Refused {
+        for (byte[] file :
+                List.of(
+                        text.getBytes(UTF_8),
+                        ("\uFEFF" + text).getBytes(UTF_8),
+                        ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE))) {
+            assertEquals(List.of("007/ ü,\"/[a, b]/true"), read(file));
+        }
+        assertEquals(List.of(), errors());
+    }
+
+    @Test
+    void csvErrorsNameThePhysicalLine() throws Refused {
+        assertEquals(
+                2,
+                read("name,description,disabled\na,\"two\nlines\"\n\n,x\nb,,maybe\nc,,,extra\na\nd\ne,\"open\nf\n"
+                                .getBytes(UTF_8))
+                        .size());
+        assertLinesMatch(
+                List.of(
+                        "5 the name is missing",
+                        "6 disabled must be true or false",
+                        "7 4 fields.*",
+                        "8 duplicate of the user in line 2",
+                        "10 unbalanced quotes.*"),
+                errors());
+    }
+
+    @Test
+    void aBadJsonLineDoesNotAffectOthers() throws Refused {
+        assertEquals(
+                List.of("7/1.50/[]/false"),
+                read(
+                        "{'name':'a'\n{'name':'b'}{}\n{'name':['c']}\n{'name':'d','user':'e'}\n{'name':7,'password':1.50}"
+                                .replace('\'', '"')
+                                .getBytes(UTF_8)));
+        assertLinesMatch(
+                List.of(
+                        "1 invalid JSON.*",
+                        "2 invalid JSON.*",
+                        "3 name must be a string",
+                        "4 two keys.*"),
+                errors());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ann,pencil|expected a header",
+                "name,user|two columns",
+                "[{}]|not an array",
+                "name,größe|CSV UTF-8",
+                "' '|empty"
+            })
+    void anUnusableFileIsRejectedWithItsCause(String text, String cause) {
+        String message =
+                assertThrows(Refused.class, () -> read(text.getBytes(StandardCharsets.ISO_8859_1)))
+                        .getMessage();
+        assertTrue(message.contains(cause), message);
+    }
+}

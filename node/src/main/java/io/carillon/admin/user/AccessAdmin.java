@@ -1,0 +1,58 @@
+package io.carillon.admin.user;
+
+import io.carillon.admin.reply.Handlers;
+import io.carillon.api.Refused;
+import io.carillon.api.between.PreviewAccess;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.v1.AccessImpact;
+import io.carillon.auth.Access;
+import io.carillon.auth.acl.ListenerAcls;
+import io.carillon.auth.stored.PasswordFileEdits;
+import io.carillon.auth.stored.ProposedChange;
+import io.carillon.auth.stored.StoredAccess;
+import io.carillon.config.CarillonConfig;
+import io.carillon.net.ConnectionAdmin;
+import io.grpc.BindableService;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** Wires the services and node handlers of this package. */
+public record AccessAdmin(
+        CarillonConfig config,
+        Access access,
+        StoredAccess stored,
+        ListenerAcls acls,
+        Optional<PasswordFileEdits> passwordFile,
+        ConnectionAdmin connections) {
+    /** Registers the handlers and returns the services. */
+    public List<BindableService> install(Handlers handlers, NodeFanOut nodes) {
+        new UserAnswers(passwordFile).register(handlers);
+        new AclAnswers(nodes.self(), access, stored, acls.files(), config.listeners().keySet())
+                .register(handlers);
+        handlers.on(PreviewAccess.class, request -> preview(request, nodes));
+
+        DryRuns dryRuns = new DryRuns(nodes);
+        GlobalRows rows = new GlobalRows(stored.store(), dryRuns);
+        UserChanges users =
+                new UserChanges(
+                        new UserRepository(
+                                stored.store(),
+                                passwordFile,
+                                new NodeFiles(nodes),
+                                InstantSource.system()),
+                        dryRuns);
+        return List.of(
+                new UserApi(nodes, users),
+                new GroupApi(rows),
+                new AclApi(nodes, new AclChanges(rows, users, config, acls.files())));
+    }
+
+    private AccessImpact preview(PreviewAccess request, NodeFanOut nodes) throws Refused {
+        byte[] value = request.getValue().isEmpty() ? null : request.getValue().toByteArray();
+        ProposedChange change =
+                new ProposedChange(
+                        stored.policy(), acls, request.getTable(), request.getKey(), value);
+        return new ImpactScan(nodes, connections, access, change).run(request.getBudgetMillis());
+    }
+}

@@ -1,0 +1,149 @@
+package io.carillon.admin.user;
+
+import io.carillon.api.Refused;
+import io.carillon.api.v1.AccessChange;
+import io.carillon.api.v1.AccessSettings;
+import io.carillon.api.v1.Acl;
+import io.carillon.api.v1.GetAclRequest;
+import io.carillon.api.v1.PutAclRequest;
+import io.carillon.api.v1.PutUserResponse;
+import io.carillon.api.v1.UpdateAccessSettingsRequest;
+import io.carillon.auth.acl.AclFile;
+import io.carillon.auth.acl.RuleSpec;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.StoredGroup;
+import io.carillon.auth.stored.StoredSettings;
+import io.carillon.config.CarillonConfig;
+import io.carillon.config.auth.AclKeys;
+import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.config.listener.ListenerConfig;
+import java.util.List;
+import java.util.Locale;
+
+/** Reads and changes the stored rules and the access settings. */
+record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, List<AclFile> files) {
+    private static final int FILE_RULES_MAX = 1_000;
+
+    Acl get(GetAclRequest request) throws Refused {
+        checkScope(request.getUser(), request.getGroup());
+        if (!request.getUser().isEmpty()) {
+            UserSnapshot user = users.users().read(request.getUser()).require();
+            return describe(user.row().rules(), user.revision()).build();
+        }
+        boolean global = request.getGroup().isEmpty();
+        GlobalRows.Row row =
+                global
+                        ? rows.read(AccessTables.ACCESS, AccessTables.ACL)
+                        : rows.read(AccessTables.GROUPS, request.getGroup());
+        Acl.Builder acl = describe(StoredGroup.decode(row.value()).rules(), row.revision());
+        if (global) {
+            for (AclFile file : files) {
+                acl.addFilesBuilder()
+                        .setPath(file.path().toString())
+                        .setRuleCount(file.ruleCount())
+                        .addAllRules(file.describe(FILE_RULES_MAX));
+            }
+        }
+        return acl.build();
+    }
+
+    private static Acl.Builder describe(List<RuleSpec> rules, long revision) {
+        return Acl.newBuilder().addAllRules(RuleMessages.of(rules)).setRevision(revision);
+    }
+
+    AccessChange put(PutAclRequest request) throws Refused {
+        checkScope(request.getUser(), request.getGroup());
+        boolean ineffective =
+                request.getRulesList().stream().anyMatch(rule -> !rule.getAllow().isEmpty())
+                        && settings().getDefaultAllowListenersCount() > 0;
+        AccessChange.Builder done =
+                request.getUser().isEmpty() ? putShared(request) : putForUser(request);
+        if (ineffective) {
+            done.addWarnings(
+                    "everything that no rule denies is allowed; to enforce allow rules, run: carillonctl access set --default deny");
+        }
+        return done.build();
+    }
+
+    private AccessChange.Builder putForUser(PutAclRequest request) throws Refused {
+        PutUserResponse user = users.setRules(request);
+        AccessChange.Builder done =
+                AccessChange.newBuilder()
+                        .setChanged(user.getChanged())
+                        .setRevision(user.getUser().getRevision())
+                        .addAllLaggingNodes(user.getLaggingNodesList());
+        return user.hasImpact() ? done.setImpact(user.getImpact()) : done;
+    }
+
+    private AccessChange.Builder putShared(PutAclRequest request) throws Refused {
+        boolean global = request.getGroup().isEmpty();
+        List<RuleSpec> rules = RuleMessages.parse(request.getRulesList(), global);
+        return rows.change(
+                global ? AccessTables.ACCESS : AccessTables.GROUPS,
+                global ? AccessTables.ACL : request.getGroup(),
+                request.getDryRun(),
+                before -> {
+                    if (request.hasIfRevision()) {
+                        UserChecks.revision(request.getIfRevision(), before.revision());
+                    }
+                    StoredGroup old =
+                            global ? StoredGroup.EMPTY : StoredGroup.decode(before.value());
+                    return before.value() == null && rules.isEmpty()
+                            ? null
+                            : new StoredGroup(old.disabled(), old.description(), rules).encode();
+                });
+    }
+
+    private static void checkScope(String user, String group) throws Refused {
+        if (!group.isEmpty()) {
+            UserChecks.groupName(group);
+            if (!user.isEmpty()) {
+                throw UserChecks.invalid(
+                        "give either user or group, or neither for the global rules");
+            }
+        }
+    }
+
+    AccessSettings settings() throws Refused {
+        StoredSettings stored =
+                StoredSettings.decode(
+                        rows.read(AccessTables.ACCESS, AccessTables.SETTINGS).value());
+        AccessSettings.Builder view =
+                AccessSettings.newBuilder()
+                        .setDenyAnonymous(stored.denyAnonymous())
+                        .setDenyByDefault(stored.denyByDefault());
+        for (ListenerConfig listener : config.listeners().values()) {
+            AnonymousPolicy anonymous = listener.access().applyTo(config.auth()).allowAnonymous();
+            if (!stored.denyAnonymous() && anonymous != AnonymousPolicy.FALSE) {
+                view.putAnonymousListeners(
+                        listener.name(), anonymous.name().toLowerCase(Locale.ROOT));
+            }
+            if (!stored.denyByDefault()
+                    && listener.access().aclFile().isEmpty()
+                    && config.find(AclKeys.FILE).isEmpty()) {
+                view.addDefaultAllowListeners(listener.name());
+            }
+        }
+        return view.build();
+    }
+
+    AccessChange update(UpdateAccessSettingsRequest request) throws Refused {
+        return rows.change(
+                        AccessTables.ACCESS,
+                        AccessTables.SETTINGS,
+                        request.getDryRun(),
+                        before -> {
+                            StoredSettings old = StoredSettings.decode(before.value());
+                            StoredSettings next =
+                                    new StoredSettings(
+                                            request.hasDenyAnonymous()
+                                                    ? request.getDenyAnonymous()
+                                                    : old.denyAnonymous(),
+                                            request.hasDenyByDefault()
+                                                    ? request.getDenyByDefault()
+                                                    : old.denyByDefault());
+                            return next.equals(old) ? before.value() : next.encode();
+                        })
+                .build();
+    }
+}

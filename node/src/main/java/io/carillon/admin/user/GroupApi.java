@@ -1,0 +1,125 @@
+package io.carillon.admin.user;
+
+import com.google.rpc.Code;
+import io.carillon.api.Glob;
+import io.carillon.api.Refused;
+import io.carillon.api.server.MergedPage;
+import io.carillon.api.server.Reply;
+import io.carillon.api.v1.AccessChange;
+import io.carillon.api.v1.DeleteGroupRequest;
+import io.carillon.api.v1.GetGroupRequest;
+import io.carillon.api.v1.GroupServiceGrpc.GroupServiceImplBase;
+import io.carillon.api.v1.ListGroupsRequest;
+import io.carillon.api.v1.ListGroupsResponse;
+import io.carillon.api.v1.PutGroupRequest;
+import io.carillon.api.v1.UserGroup;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.StoredGroup;
+import io.carillon.metadata.MetadataRow;
+import io.grpc.stub.StreamObserver;
+
+/** The gRPC service for groups. */
+final class GroupApi extends GroupServiceImplBase {
+    private final GlobalRows rows;
+
+    GroupApi(GlobalRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public void listGroups(ListGroupsRequest request, StreamObserver<ListGroupsResponse> caller) {
+        Reply.one(caller, () -> list(request));
+    }
+
+    @Override
+    public void getGroup(GetGroupRequest request, StreamObserver<UserGroup> caller) {
+        Reply.one(caller, () -> get(request.getName()));
+    }
+
+    @Override
+    public void putGroup(PutGroupRequest request, StreamObserver<AccessChange> caller) {
+        Reply.one(caller, () -> put(request));
+    }
+
+    @Override
+    public void deleteGroup(DeleteGroupRequest request, StreamObserver<AccessChange> caller) {
+        Reply.one(caller, () -> delete(request));
+    }
+
+    private ListGroupsResponse list(ListGroupsRequest request) throws Refused {
+        int size = MergedPage.size(request.getPageSize());
+        Glob pattern = new Glob(request.getName());
+        ListGroupsResponse.Builder page = ListGroupsResponse.newBuilder();
+        long bytes = 0;
+        for (MetadataRow row :
+                rows.store()
+                        .local(AccessTables.GROUPS)
+                        .tailMap(request.getPageToken(), false)
+                        .values()) {
+            if (!pattern.test(row.key())) {
+                continue;
+            }
+            if (page.getGroupsCount() == size || bytes > MergedPage.BYTES_MAX) {
+                return page.setNextPageToken(page.getGroupsList().getLast().getName()).build();
+            }
+            page.addGroups(describe(row.key(), StoredGroup.decode(row.value()), row.revision()));
+            bytes += row.value().length;
+        }
+        return page.build();
+    }
+
+    private UserGroup get(String name) throws Refused {
+        GlobalRows.Row row = rows.read(AccessTables.GROUPS, name);
+        require(name, row);
+        return describe(name, StoredGroup.decode(row.value()), row.revision());
+    }
+
+    private AccessChange put(PutGroupRequest request) throws Refused {
+        UserChecks.groupName(request.getName());
+        UserChecks.description(request.getDescription());
+        StoredGroup group =
+                new StoredGroup(
+                        request.getDisabled(),
+                        request.getDescription(),
+                        RuleMessages.parse(request.getRulesList(), false));
+        return rows.change(
+                        AccessTables.GROUPS,
+                        request.getName(),
+                        request.getDryRun(),
+                        before -> {
+                            if (request.hasIfRevision()) {
+                                UserChecks.revision(request.getIfRevision(), before.revision());
+                            }
+                            return group.encode();
+                        })
+                .build();
+    }
+
+    private AccessChange delete(DeleteGroupRequest request) throws Refused {
+        return rows.change(
+                        AccessTables.GROUPS,
+                        request.getName(),
+                        request.getDryRun(),
+                        before -> {
+                            require(request.getName(), before);
+                            return null;
+                        })
+                .build();
+    }
+
+    private static void require(String name, GlobalRows.Row row) throws Refused {
+        if (row.value() == null) {
+            throw new Refused(Code.NOT_FOUND, "there is no group " + name);
+        }
+    }
+
+    private static UserGroup describe(String name, StoredGroup group, long revision) {
+        return UserGroup.newBuilder()
+                .setName(name)
+                .setDescription(group.description())
+                .setDisabled(group.disabled())
+                .addAllRules(RuleMessages.of(group.rules()))
+                .setRevision(revision)
+                .build();
+    }
+}

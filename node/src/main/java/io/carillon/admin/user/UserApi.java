@@ -1,0 +1,134 @@
+package io.carillon.admin.user;
+
+import io.carillon.api.access.Caller;
+import io.carillon.api.access.Permissions;
+import io.carillon.api.server.NodeFanOut;
+import io.carillon.api.server.Reply;
+import io.carillon.api.v1.AddUserRequest;
+import io.carillon.api.v1.ChangeUserResponse;
+import io.carillon.api.v1.GetCallerRequest;
+import io.carillon.api.v1.GetCallerResponse;
+import io.carillon.api.v1.GetUserRequest;
+import io.carillon.api.v1.ImportUsersRequest;
+import io.carillon.api.v1.ImportUsersResponse;
+import io.carillon.api.v1.ListUsersRequest;
+import io.carillon.api.v1.ListUsersResponse;
+import io.carillon.api.v1.PutUserRequest;
+import io.carillon.api.v1.PutUserResponse;
+import io.carillon.api.v1.ReloadUsersRequest;
+import io.carillon.api.v1.ReloadUsersResponse;
+import io.carillon.api.v1.RemoveUserRequest;
+import io.carillon.api.v1.RotatePasswordRequest;
+import io.carillon.api.v1.SetPasswordRequest;
+import io.carillon.api.v1.UpdateUserRequest;
+import io.carillon.api.v1.User;
+import io.carillon.api.v1.UserServiceGrpc.UserServiceImplBase;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+
+/** The gRPC service for users. */
+final class UserApi extends UserServiceImplBase {
+    private final NodeFanOut nodes;
+    private final UserChanges changes;
+    private final UserRepository users;
+
+    UserApi(NodeFanOut nodes, UserChanges changes) {
+        this.nodes = nodes;
+        this.changes = changes;
+        users = changes.users();
+    }
+
+    @Override
+    public void getCaller(GetCallerRequest request, StreamObserver<GetCallerResponse> caller) {
+        Reply.one(caller, () -> describe(Reply.caller()));
+    }
+
+    @Override
+    public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> caller) {
+        Reply.one(caller, () -> new UserSearch(users, request).run());
+    }
+
+    @Override
+    public void getUser(GetUserRequest request, StreamObserver<User> caller) {
+        Reply.one(caller, () -> users.describe(users.read(request.getName()).require()).build());
+    }
+
+    @Override
+    public void createUser(PutUserRequest request, StreamObserver<PutUserResponse> caller) {
+        Reply.one(caller, () -> changes.put(request, true));
+    }
+
+    @Override
+    public void putUser(PutUserRequest request, StreamObserver<PutUserResponse> caller) {
+        Reply.one(caller, () -> changes.put(request, false));
+    }
+
+    @Override
+    public void updateUser(UpdateUserRequest request, StreamObserver<PutUserResponse> caller) {
+        Reply.one(caller, () -> changes.update(request));
+    }
+
+    @Override
+    public void rotatePassword(
+            RotatePasswordRequest request, StreamObserver<PutUserResponse> caller) {
+        Reply.one(caller, () -> changes.rotate(request));
+    }
+
+    @Override
+    public void importUsers(
+            ImportUsersRequest request, StreamObserver<ImportUsersResponse> caller) {
+        Reply.one(caller, () -> new UserImport(users, request, Reply.caller()).run());
+    }
+
+    @Override
+    public void addUser(AddUserRequest request, StreamObserver<ChangeUserResponse> caller) {
+        Reply.one(
+                caller,
+                () -> isFileOnly() ? users.files().add(request) : committed(changes.add(request)));
+    }
+
+    @Override
+    public void setPassword(SetPasswordRequest request, StreamObserver<ChangeUserResponse> caller) {
+        Reply.one(
+                caller,
+                () ->
+                        isFileOnly()
+                                ? users.files().setPassword(request)
+                                : committed(changes.setPassword(request)));
+    }
+
+    @Override
+    public void removeUser(RemoveUserRequest request, StreamObserver<ChangeUserResponse> caller) {
+        Reply.one(
+                caller,
+                () ->
+                        isFileOnly()
+                                ? users.files().remove(request)
+                                : committed(changes.remove(request.getName())));
+    }
+
+    @Override
+    public void reloadUsers(
+            ReloadUsersRequest request, StreamObserver<ReloadUsersResponse> caller) {
+        Reply.one(caller, () -> users.files().reload(request));
+    }
+
+    private boolean isFileOnly() {
+        return !users.isAvailable() && users.file().isPresent();
+    }
+
+    private ChangeUserResponse committed(List<String> lagging) {
+        ChangeUserResponse.Builder done =
+                ChangeUserResponse.newBuilder().addAllLaggingNodes(lagging);
+        nodes.names().stream().sorted().forEach(node -> done.addNodesBuilder().setNode(node));
+        return done.build();
+    }
+
+    private static GetCallerResponse describe(Caller caller) {
+        return GetCallerResponse.newBuilder()
+                .setName(caller.name())
+                .setRole(caller.role().toString())
+                .addAllCalls(Permissions.granted(caller.role()))
+                .build();
+    }
+}

@@ -1,0 +1,275 @@
+package io.carillon.admin.user;
+
+import com.google.protobuf.util.Durations;
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.api.v1.AddUserRequest;
+import io.carillon.api.v1.PutAclRequest;
+import io.carillon.api.v1.PutUserRequest;
+import io.carillon.api.v1.PutUserResponse;
+import io.carillon.api.v1.RotatePasswordRequest;
+import io.carillon.api.v1.SetPasswordRequest;
+import io.carillon.api.v1.UpdateUserRequest;
+import io.carillon.auth.acl.RuleSpec;
+import io.carillon.auth.password.NewPassword;
+import io.carillon.auth.password.User;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.StoredUser;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataWrite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/** Creates, changes and removes single users. */
+record UserChanges(UserRepository users, DryRuns dryRuns) {
+    private static final long OVERLAP_DAYS_MAX = 366;
+
+    private interface Edit {
+        UserSnapshot apply(UserSnapshot before) throws Refused;
+    }
+
+    PutUserResponse put(PutUserRequest request, boolean createOnly) throws Refused {
+        if (Stream.of(
+                                !request.getPassword().isEmpty(),
+                                request.getGenerateSecret(),
+                                request.getPasswordHashesCount() > 0)
+                        .filter(given -> given)
+                        .count()
+                > 1) {
+            throw UserChecks.invalid(
+                    "give only one of password, generateSecret and passwordHashes");
+        }
+        List<RuleSpec> rules = RuleMessages.parse(request.getRulesList(), false);
+        NewPassword secret = NewPassword.generate();
+        AtomicBoolean generated = new AtomicBoolean();
+        PutUserResponse.Builder done =
+                change(
+                        request.getName(),
+                        request.getDryRun(),
+                        before -> {
+                            if (createOnly && before.exists()) {
+                                throw UserChecks.exists(before.name());
+                            }
+                            if (request.hasIfRevision()) {
+                                UserChecks.revision(request.getIfRevision(), before.revision());
+                            }
+                            UserSnapshot next =
+                                    before.with(
+                                            before.row()
+                                                    .withProfile(
+                                                            request.getGroupsList(),
+                                                            request.getDisabled(),
+                                                            request.getDescription())
+                                                    .withRules(rules));
+                            generated.set(request.getGenerateSecret() && before.hashes().isEmpty());
+                            return generated.get()
+                                    ? next.withPassword(secret, request.getScram())
+                                    : withGivenPassword(next, request);
+                        });
+        return done.setSecret(generated.get() && !request.getDryRun() ? secret.secret() : "")
+                .build();
+    }
+
+    private static UserSnapshot withGivenPassword(UserSnapshot user, PutUserRequest request)
+            throws Refused {
+        if (request.getPasswordHashesCount() > 0) {
+            return user.withHashes(
+                    UserChecks.hashes(user.name(), request.getPasswordHashesList()).texts());
+        }
+        return request.getPassword().isEmpty()
+                ? user
+                : user.withPassword(
+                        UserChecks.password(request.getPasswordBytes()), request.getScram());
+    }
+
+    PutUserResponse update(UpdateUserRequest request) throws Refused {
+        return change(
+                        request.getName(),
+                        request.getDryRun(),
+                        before -> {
+                            StoredUser row = before.require().row();
+                            List<String> groups = new ArrayList<>(row.groups());
+                            groups.removeAll(request.getRemoveGroupsList());
+                            groups.addAll(request.getAddGroupsList());
+                            row =
+                                    row.withProfile(
+                                            groups,
+                                            request.hasDisabled()
+                                                    ? request.getDisabled()
+                                                    : row.disabled(),
+                                            request.hasDescription()
+                                                    ? request.getDescription()
+                                                    : row.description());
+                            return before.with(
+                                    request.getEndOverlap() ? row.withOverlap(List.of(), 0) : row);
+                        })
+                .build();
+    }
+
+    PutUserResponse setRules(PutAclRequest request) throws Refused {
+        List<RuleSpec> rules = RuleMessages.parse(request.getRulesList(), false);
+        return change(
+                        request.getUser(),
+                        request.getDryRun(),
+                        before -> {
+                            if (request.hasIfRevision()) {
+                                UserChecks.revision(request.getIfRevision(), before.revision());
+                            }
+                            return before.require().with(before.row().withRules(rules));
+                        })
+                .build();
+    }
+
+    PutUserResponse rotate(RotatePasswordRequest request) throws Refused {
+        if (request.getPassword().isEmpty() != request.getGenerateSecret()) {
+            throw UserChecks.invalid("give either password or generateSecret");
+        }
+        long overlap =
+                Durations.isValid(request.getOverlap())
+                        ? Durations.toMillis(request.getOverlap())
+                        : -1;
+        if (overlap < 0 || overlap > TimeUnit.DAYS.toMillis(OVERLAP_DAYS_MAX)) {
+            throw UserChecks.invalid("the overlap must be 0 to " + OVERLAP_DAYS_MAX + " days");
+        }
+        NewPassword password =
+                request.getGenerateSecret()
+                        ? NewPassword.generate()
+                        : UserChecks.password(request.getPasswordBytes());
+        return rotate(request.getName(), password, request.getScram(), overlap)
+                .setSecret(password.secret())
+                .build();
+    }
+
+    private PutUserResponse.Builder rotate(
+            String name, NewPassword password, boolean scram, long overlapMillis) throws Refused {
+        return change(
+                name,
+                false,
+                before -> {
+                    Optional<User> old = before.require().password();
+                    boolean hadScram = old.filter(User::hasScram).isPresent();
+                    if (overlapMillis == 0 || old.isEmpty()) {
+                        return before.withHashes(
+                                password.hash(scram || hadScram, Optional.empty()));
+                    }
+                    if ((hadScram || !scram) && password.isPasswordOf(old.get())) {
+                        return before; // a retried request must not end the overlap that it began
+                    }
+                    UserSnapshot next = before.withHashes(password.hash(scram || hadScram, old));
+                    return next.with(
+                            next.row()
+                                    .withOverlap(
+                                            before.hashes(),
+                                            users.clock().millis() + overlapMillis));
+                });
+    }
+
+    /** Adds the user to the password file if there is one. Returns the lagging nodes. */
+    List<String> add(AddUserRequest request) throws Refused {
+        users.requireAvailable();
+        String name = request.getName();
+        boolean toFile = users.file().isPresent();
+        if (toFile && !name.isEmpty()) {
+            users.checkFile(name);
+        } else {
+            UserChecks.userName(name);
+        }
+        return Conflicts.retry(
+                () -> {
+                    UserSnapshot before = users.read(name);
+                    if (before.exists()) {
+                        throw UserChecks.exists(name);
+                    }
+                    if (request.getValidateOnly()) {
+                        return List.of();
+                    }
+                    List<String> hashes =
+                            UserChecks.password(request.getPassword())
+                                    .hash(request.getScram(), Optional.empty());
+                    return users.commit(
+                                    before,
+                                    toFile ? before.inFile(hashes) : before.withHashes(hashes))
+                            .laggingNodes();
+                });
+    }
+
+    /** Returns the lagging nodes. */
+    List<String> setPassword(SetPasswordRequest request) throws Refused {
+        users.requireAvailable();
+        String name = request.getName();
+        UserSnapshot user = users.read(name);
+        boolean inOtherFile = !user.exists() && users.file().isPresent();
+        boolean scram = (inOtherFile && users.files().hasScram(name)) || request.getScram();
+        if (inOtherFile || user.require().isInFile()) {
+            users.checkFile(name);
+        }
+        if (request.getValidateOnly()) {
+            return List.of();
+        }
+        NewPassword password = UserChecks.password(request.getPassword());
+        return inOtherFile
+                ? users.editFile(
+                        name, users.fileHashes(name), password.hash(scram, Optional.empty()))
+                : rotate(name, password, scram, 0).getLaggingNodesList();
+    }
+
+    /** Returns the lagging nodes. */
+    List<String> remove(String name) throws Refused {
+        users.requireAvailable();
+        boolean stored = users.row(name).isPresent();
+        boolean inFile =
+                !users.fileHashes(name).isEmpty()
+                        || (!stored
+                                && users.file().isPresent()
+                                && !users.files().known(name).isEmpty());
+        if (!stored && !inFile) {
+            throw UserChecks.notFound(name);
+        }
+        List<String> lagging = List.of();
+        // The file first: without its row, a disabled user of the file would be enabled.
+        if (inFile) {
+            users.checkFile(name);
+            lagging =
+                    Conflicts.retry(() -> users.editFile(name, users.fileHashes(name), List.of()));
+        }
+        return stored
+                ? MetadataCalls.await(
+                                users.store()
+                                        .commit(MetadataWrite.delete(AccessTables.USERS, name)))
+                        .laggingNodes()
+                : lagging;
+    }
+
+    private PutUserResponse.Builder change(String name, boolean dryRun, Edit edit) throws Refused {
+        users.requireAvailable();
+        return Conflicts.retry(() -> changeOnce(name, dryRun, edit));
+    }
+
+    private PutUserResponse.Builder changeOnce(String name, boolean dryRun, Edit edit)
+            throws Refused {
+        UserSnapshot before = users.read(name);
+        if (!before.exists()) {
+            UserChecks.userName(name);
+        }
+        UserSnapshot after = edit.apply(before);
+        UserChecks.user(after.row());
+        PutUserResponse.Builder done =
+                PutUserResponse.newBuilder()
+                        .setUser(users.describe(after))
+                        .setCreated(!before.exists())
+                        .setChanged(!before.exists() || !after.equals(before));
+        if (done.getChanged() && dryRun) {
+            done.setImpact(dryRuns.impactOf(after.write()));
+        } else if (done.getChanged()) {
+            MetadataStore.Commit commit = users.commit(before, after);
+            done.addAllLaggingNodes(commit.laggingNodes())
+                    .getUserBuilder()
+                    .setRevision(commit.revision());
+        }
+        return done;
+    }
+}

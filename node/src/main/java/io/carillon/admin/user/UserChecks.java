@@ -1,0 +1,114 @@
+package io.carillon.admin.user;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.auth.password.NewPassword;
+import io.carillon.auth.password.PasswordFileException;
+import io.carillon.auth.password.User;
+import io.carillon.auth.stored.StoredUser;
+import io.carillon.text.TextFile;
+import java.util.List;
+
+/** Validates users and groups. */
+final class UserChecks {
+    private static final int GROUP_LENGTH_MAX = 128;
+    private static final int GROUPS_MAX = 32;
+    private static final int DESCRIPTION_LENGTH_MAX = 1_024;
+    private static final int USER_BYTES_MAX = 32 << 10;
+
+    /** The limit of a CONNECT packet. */
+    private static final int PASSWORD_BYTES_MAX = 65_535;
+
+    private UserChecks() {}
+
+    static void userName(String name) throws Refused {
+        name("user", name, StoredUser.NAME_LENGTH_MAX);
+        if (name.startsWith("$sink") || name.startsWith("$bridge")) {
+            throw invalid("user names that begin with $sink or $bridge are reserved");
+        }
+    }
+
+    static void groupName(String name) throws Refused {
+        name("group", name, GROUP_LENGTH_MAX);
+    }
+
+    private static void name(String kind, String name, int lengthMax) throws Refused {
+        if (name.isEmpty()
+                || name.length() > lengthMax
+                || !name.equals(TextFile.strip(name))
+                || name.chars().anyMatch(Character::isISOControl)
+                || !UTF_8.newEncoder().canEncode(name)) {
+            throw invalid(
+                    "a %s name needs 1 to %d characters, without control characters or surrounding whitespace"
+                            .formatted(kind, lengthMax));
+        }
+    }
+
+    static void description(String text) throws Refused {
+        if (text.length() > DESCRIPTION_LENGTH_MAX) {
+            throw invalid("the description is longer than 1,024 characters");
+        }
+    }
+
+    static void user(StoredUser user) throws Refused {
+        if (user.groups().size() > GROUPS_MAX) {
+            throw invalid("a user can be in at most " + GROUPS_MAX + " groups");
+        }
+        for (String group : user.groups()) {
+            groupName(group);
+        }
+        description(user.description());
+        if (user.encode().length > USER_BYTES_MAX) {
+            throw invalid("the user is larger than 32 KiB; move its rules to a group");
+        }
+    }
+
+    static NewPassword password(ByteString password) throws Refused {
+        if (password.isEmpty()) {
+            throw invalid("the password is empty");
+        }
+        if (password.size() > PASSWORD_BYTES_MAX) {
+            throw invalid("the password is longer than 65,535 bytes, the limit of MQTT");
+        }
+        return NewPassword.chosen(password.toByteArray());
+    }
+
+    static User hashes(String name, List<String> hashes) throws Refused {
+        try {
+            return User.parse(name, hashes);
+        } catch (PasswordFileException e) {
+            throw invalid("invalid password hash: " + e.getMessage());
+        }
+    }
+
+    static void revision(long expected, long actual) throws Refused {
+        if (expected != actual) {
+            throw new Refused(
+                    Code.ABORTED,
+                    expected == 0
+                            ? "it already exists, at revision " + actual
+                            : "the revision is %d, not %d; read it again and retry"
+                                    .formatted(actual, expected));
+        }
+    }
+
+    static Refused exists(String name) {
+        return new Refused(
+                Code.ALREADY_EXISTS,
+                "there is a user "
+                        + name
+                        + "; to change its password: carillonctl user password "
+                        + name);
+    }
+
+    static Refused notFound(String name) {
+        return new Refused(Code.NOT_FOUND, "there is no user " + name);
+    }
+
+    static Refused invalid(String message) {
+        return new Refused(Code.INVALID_ARGUMENT, message);
+    }
+}

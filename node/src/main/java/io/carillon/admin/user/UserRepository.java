@@ -1,0 +1,179 @@
+package io.carillon.admin.user;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.util.Timestamps;
+import com.google.rpc.Code;
+import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.api.Refused;
+import io.carillon.api.v1.User;
+import io.carillon.auth.password.NewPassword;
+import io.carillon.auth.password.PasswordFile;
+import io.carillon.auth.password.PasswordFileException;
+import io.carillon.auth.stored.AccessTables;
+import io.carillon.auth.stored.FileEdit;
+import io.carillon.auth.stored.PasswordFileEdits;
+import io.carillon.auth.stored.StoredUser;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataWrite;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Reads and commits users, in the metadata store and the replicated password file. */
+record UserRepository(
+        MetadataStore store,
+        Optional<PasswordFileEdits> file,
+        NodeFiles files,
+        InstantSource clock) {
+    private static final int EDITS_PRUNED = 1_000;
+
+    boolean isAvailable() {
+        return store.features().isAtLeast(FeatureLevel.V2);
+    }
+
+    void requireAvailable() throws Refused {
+        MetadataCalls.require(store.features(), FeatureLevel.V2, "storing users in the cluster");
+    }
+
+    UserSnapshot read(String name) throws Refused {
+        return snapshot(name, row(name));
+    }
+
+    Optional<MetadataRow> row(String name) throws Refused {
+        if (name.isEmpty()) {
+            throw UserChecks.invalid("name is missing");
+        }
+        return isAvailable()
+                ? MetadataCalls.await(store.get(AccessTables.USERS, name))
+                : Optional.empty();
+    }
+
+    UserSnapshot snapshot(String name, Optional<MetadataRow> row) {
+        return new UserSnapshot(
+                name,
+                row.map(each -> StoredUser.decode(each.value())).orElse(StoredUser.EMPTY),
+                row.map(MetadataRow::revision).orElse(0L),
+                fileHashes(name));
+    }
+
+    List<String> fileHashes(String name) {
+        return file.flatMap(each -> each.find(name)).map(user -> user.texts()).orElse(List.of());
+    }
+
+    User.Builder describe(UserSnapshot user) throws Refused {
+        StoredUser row = user.row();
+        User.Builder view =
+                User.newBuilder()
+                        .setName(user.name())
+                        .addAllGroups(row.groups())
+                        .setDisabled(row.disabled())
+                        .setDescription(row.description())
+                        .addAllRules(RuleMessages.of(row.rules()))
+                        .setRevision(user.revision())
+                        .setStoredPassword(!user.isInFile() && !row.hashes().isEmpty());
+        user.password().ifPresent(password -> view.addAllHashes(password.kinds()));
+        if (row.overlapEndMillis() > clock.millis()) {
+            view.setOverlapEnds(Timestamps.fromMillis(row.overlapEndMillis()));
+        }
+        return view;
+    }
+
+    /** Commits the difference. The row comes first, so that an overlap leaves no gap. */
+    MetadataStore.Commit commit(UserSnapshot before, UserSnapshot after) throws Refused {
+        boolean fileChanges = !before.fileHashes().equals(after.fileHashes());
+        if (fileChanges) {
+            checkFile(after.name());
+        }
+        MetadataStore.Commit done = new MetadataStore.Commit(before.revision(), List.of());
+        if (!before.row().equals(after.row()) || !after.exists()) {
+            prepareFor(after.row());
+            done = MetadataCalls.await(store.commit(after.write()));
+        }
+        return fileChanges
+                ? new MetadataStore.Commit(
+                        done.revision(),
+                        editFile(after.name(), before.fileHashes(), after.fileHashes()))
+                : done;
+    }
+
+    /** Turns on the lookups that such a user needs, on all nodes. */
+    void prepareFor(StoredUser user) throws Refused {
+        putOnce(AccessTables.HAS_USERS, AccessTables::marker);
+        if (!user.rules().isEmpty()) {
+            putOnce(AccessTables.HAS_USER_RULES, AccessTables::marker);
+        }
+        if (!user.hashes().isEmpty()) {
+            putOnce(AccessTables.DECOY, UserRepository::decoy);
+        }
+    }
+
+    private static byte[] decoy() {
+        byte[] unknown = NewPassword.generate().secret().getBytes(UTF_8);
+        return StoredUser.EMPTY.withHashes(PasswordFile.hash(unknown, false)).encode();
+    }
+
+    private void putOnce(String key, Supplier<byte[]> value) throws Refused {
+        if (!store.local(AccessTables.ACCESS).containsKey(key)) {
+            MetadataCalls.await(
+                    store.commitEach(
+                            List.of(
+                                    MetadataWrite.put(AccessTables.ACCESS, key, value.get())
+                                            .ifAbsent())));
+        }
+    }
+
+    /** Fails unless this node's password file is valid and writable. */
+    void checkFile(String name) throws Refused {
+        try {
+            file.orElseThrow().file().checkChange(name);
+        } catch (PasswordFileException e) {
+            throw new Refused(Code.FAILED_PRECONDITION, e.getMessage());
+        }
+    }
+
+    /** Commits an edit of all password files. Returns the lagging nodes. */
+    List<String> editFile(String name, List<String> expected, List<String> hashes) throws Refused {
+        long revision =
+                MetadataCalls.await(store.get(AccessTables.FILE_EDITS, name))
+                        .map(MetadataRow::revision)
+                        .orElse(MetadataWrite.ABSENT);
+        if (!fileHashes(name).equals(expected)) {
+            throw new Refused(Code.ABORTED, "user " + name + " was changed concurrently; retry");
+        }
+        MetadataWrite edit =
+                MetadataWrite.put(AccessTables.FILE_EDITS, name, FileEdit.of(hashes).encode())
+                        .ifRevision(revision);
+        MetadataStore.Commit done;
+        try {
+            done = MetadataCalls.await(store.commit(edit));
+        } catch (Refused e) {
+            if (e.code() != Code.RESOURCE_EXHAUSTED) {
+                throw e;
+            }
+            pruneOldestEdits();
+            done = MetadataCalls.await(store.commit(edit));
+        }
+        files.sync();
+        return done.laggingNodes();
+    }
+
+    /** A full table must not prevent a revocation. */
+    private void pruneOldestEdits() throws Refused {
+        MetadataCalls.await(
+                store.commitEach(
+                        store.local(AccessTables.FILE_EDITS).values().stream()
+                                .sorted(Comparator.comparingLong(MetadataRow::revision))
+                                .limit(EDITS_PRUNED)
+                                .map(
+                                        row ->
+                                                MetadataWrite.delete(
+                                                                AccessTables.FILE_EDITS, row.key())
+                                                        .ifRevision(row.revision()))
+                                .toList()));
+    }
+}

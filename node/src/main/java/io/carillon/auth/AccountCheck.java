@@ -1,0 +1,33 @@
+package io.carillon.auth;
+
+import io.carillon.loop.AnyThread;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Applies stored users, groups and settings to clients, however they authenticated. */
+@AnyThread
+public interface AccountCheck {
+    AccountCheck NONE =
+            new AccountCheck() {
+                @Override
+                public CompletableFuture<Identity> attach(Identity identity) {
+                    return CompletableFuture.completedFuture(identity);
+                }
+
+                @Override
+                public @Nullable String whyDenied(Identity identity) {
+                    return null;
+                }
+            };
+
+    /** Adds the user's {@link Account}. Fails if this node may have missed a revocation. */
+    CompletableFuture<Identity> attach(Identity identity);
+
+    /** Why the client must not be connected, or null. Does not block. */
+    @Nullable String whyDenied(Identity identity);
+
+    /** False until the first user is stored. */
+    default boolean hasUsers() {
+        return false;
+    }
+}

@@ -1,0 +1,22 @@
+package io.carillon.auth.acl;
+
+import io.carillon.auth.Identity;
+import io.carillon.loop.AnyThread;
+
+/** The ACL rules in the metadata store. All calls answer from memory. */
+@AnyThread
+public interface StoredRules {
+    /** False only if no stored rule or setting affects the client. Cheap. */
+    boolean mayAffect(Identity identity);
+
+    boolean deniesByDefault();
+
+    RuleSet global();
+
+    RuleSet ofGroup(String name);
+
+    RuleSet ofUser(Identity identity);
+
+    /** Changes after a permission may have changed. */
+    long generation();
+}

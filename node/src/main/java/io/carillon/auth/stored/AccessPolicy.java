@@ -1,0 +1,142 @@
+package io.carillon.auth.stored;
+
+import io.carillon.auth.Identity;
+import io.carillon.auth.acl.AclException;
+import io.carillon.auth.acl.RuleSet;
+import io.carillon.auth.acl.StoredRules;
+import io.carillon.loop.AnyThread;
+import io.carillon.metadata.MetadataTable;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The compiled global rules, groups and settings. Changed by one thread, read by any. */
+@AnyThread
+public final class AccessPolicy implements StoredRules {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.auth.acl");
+
+    /** Members are rejected with the {@code denial}, unless it is null. */
+    private record Group(RuleSet rules, @Nullable String denial) {
+        static final Group NONE = new Group(RuleSet.EMPTY, null);
+    }
+
+    private final Map<String, Group> groups = new ConcurrentHashMap<>();
+    private final AtomicLong generation = new AtomicLong();
+    private volatile Group everyone = Group.NONE;
+    private volatile StoredSettings settings = StoredSettings.decode(null);
+    private volatile boolean restricts;
+
+    /** Applies a row of a global table; null for a deleted row. */
+    void apply(MetadataTable table, String key, byte @Nullable [] value) {
+        if (table.equals(AccessTables.GROUPS)) {
+            groups.compute(key, (_, _) -> value == null ? null : compile("group " + key, value));
+        } else if (key.equals(AccessTables.ACL)) {
+            everyone = compile("global ACL", value);
+        } else if (key.equals(AccessTables.SETTINGS)) {
+            settings = decodeSettings(value);
+        } else {
+            return;
+        }
+        restricts = settings.denyByDefault() || !everyone.rules().isEmpty() || !groups.isEmpty();
+        permissionsChanged();
+    }
+
+    private static Group compile(String owner, byte @Nullable [] value) {
+        try {
+            StoredGroup row = StoredGroup.decode(value);
+            return new Group(
+                    RuleSet.compile(owner, row.rules()),
+                    row.disabled() ? owner + " is disabled" : null);
+        } catch (AclException | IllegalArgumentException e) {
+            LOG.error(
+                    "cannot read {}: {}; its clients are rejected until it is replaced",
+                    owner,
+                    e.getMessage());
+            return new Group(RuleSet.EMPTY, owner + " cannot be read");
+        }
+    }
+
+    private static StoredSettings decodeSettings(byte @Nullable [] value) {
+        try {
+            return StoredSettings.decode(value);
+        } catch (IllegalArgumentException e) {
+            LOG.error("cannot read the access settings: {}; using the strictest", e.getMessage());
+            return new StoredSettings(true, true);
+        }
+    }
+
+    AccessPolicy copy() {
+        AccessPolicy copy = new AccessPolicy();
+        copy.groups.putAll(groups);
+        copy.everyone = everyone;
+        copy.settings = settings;
+        copy.restricts = restricts;
+        return copy;
+    }
+
+    void permissionsChanged() {
+        generation.incrementAndGet();
+    }
+
+    /** Why the client must not be connected, or null. */
+    public @Nullable String whyDenied(Identity identity) {
+        if (settings.denyAnonymous() && identity.proof().isAnonymous()) {
+            return "anonymous access is turned off";
+        }
+        String denial =
+                identity.account() instanceof UserAccount user ? user.state().denial() : null;
+        if (denial != null) {
+            return denial;
+        }
+        for (String name : identity.groups()) {
+            Group group = groups.getOrDefault(name, Group.NONE);
+            if (group.denial() != null) {
+                return group.denial();
+            }
+        }
+        return everyone.denial();
+    }
+
+    public boolean deniesAnonymous() {
+        return settings.denyAnonymous();
+    }
+
+    boolean restricts() {
+        return restricts;
+    }
+
+    @Override
+    public boolean mayAffect(Identity identity) {
+        return restricts || !ofUser(identity).isEmpty();
+    }
+
+    @Override
+    public boolean deniesByDefault() {
+        return settings.denyByDefault();
+    }
+
+    @Override
+    public RuleSet global() {
+        return everyone.rules();
+    }
+
+    @Override
+    public RuleSet ofGroup(String name) {
+        return groups.getOrDefault(name, Group.NONE).rules();
+    }
+
+    @Override
+    public RuleSet ofUser(Identity identity) {
+        return identity.account() instanceof UserAccount user
+                ? user.state().rules()
+                : RuleSet.EMPTY;
+    }
+
+    @Override
+    public long generation() {
+        return generation.get();
+    }
+}

@@ -1,0 +1,26 @@
+package io.carillon.auth.stored;
+
+import io.carillon.loop.AnyThread;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Runs a slow task on a virtual thread. Requests during a run cause one further run. */
+@AnyThread
+final class CoalescedTask {
+    private final Runnable task;
+    private final AtomicBoolean queued = new AtomicBoolean();
+
+    CoalescedTask(Runnable task) {
+        this.task = task;
+    }
+
+    void request() {
+        if (queued.compareAndSet(false, true)) {
+            Thread.startVirtualThread(this::run);
+        }
+    }
+
+    private synchronized void run() {
+        queued.set(false);
+        task.run();
+    }
+}

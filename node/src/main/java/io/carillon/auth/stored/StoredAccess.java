@@ -1,0 +1,164 @@
+package io.carillon.auth.stored;
+
+import io.carillon.auth.AccountCheck;
+import io.carillon.auth.Identity;
+import io.carillon.loop.AnyThread;
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the stored users, groups, rules and settings on this node. */
+@AnyThread
+public final class StoredAccess implements AccountCheck {
+    private static final int HEAP_BYTES_PER_RECENT_ACCOUNT = 64 << 10;
+
+    private final MetadataStore store;
+    private final InstantSource clock;
+    private final AccessPolicy policy = new AccessPolicy();
+    private final AccountCache accounts;
+    private final CoalescedTask review = new CoalescedTask(this::reviewConnections);
+    private volatile Runnable reviewer = () -> {};
+    private volatile boolean hasUsers;
+
+    public StoredAccess(MetadataStore store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
+        int recentMax =
+                Math.clamp(
+                        Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_RECENT_ACCOUNT,
+                        1_024,
+                        65_536);
+        accounts = new AccountCache(store, recentMax, this::userChanged);
+        store.watch(AccessTables.USERS, accounts);
+        for (MetadataTable table : List.of(AccessTables.ACCESS, AccessTables.GROUPS)) {
+            store.watch(table, keys -> globalsChanged(table, keys));
+        }
+    }
+
+    private void globalsChanged(MetadataTable table, Set<String> keys) {
+        for (String key : keys) {
+            MetadataRow row = store.local(table).get(key);
+            policy.apply(table, key, row == null ? null : row.value());
+        }
+        if (!hasUsers && has(AccessTables.HAS_USERS)) {
+            hasUsers = true;
+            accounts.reset(); // the accounts of connected clients have never been read
+        }
+        if (!keys.isEmpty()) {
+            review.request();
+        }
+    }
+
+    private void userChanged(UserState before, UserState now) {
+        if (!before.hasPermissionsOf(now)) {
+            policy.permissionsChanged();
+        }
+        review.request();
+    }
+
+    /** Sets the task that disconnects revoked clients. It runs on a virtual thread. */
+    public void onRevocation(Runnable task) {
+        reviewer = task;
+    }
+
+    /** Schedules that task. */
+    public void requestReview() {
+        review.request();
+    }
+
+    private void reviewConnections() {
+        accounts.rescheduleOverlaps(clock.millis());
+        reviewer.run();
+    }
+
+    /** Called once a second. Does not block. */
+    public void tick() {
+        if (accounts.tick(clock.millis())) {
+            review.request();
+        }
+    }
+
+    public AccessPolicy policy() {
+        return policy;
+    }
+
+    public MetadataStore store() {
+        return store;
+    }
+
+    long nowMillis() {
+        return clock.millis();
+    }
+
+    boolean has(String marker) {
+        return store.local(AccessTables.ACCESS).containsKey(marker);
+    }
+
+    @Override
+    public boolean hasUsers() {
+        return hasUsers;
+    }
+
+    /** Whether this node knows every change that was acknowledged more than 5 s ago. */
+    public boolean isCurrent() {
+        return !store.features().isAtLeast(FeatureLevel.V2) || store.isCurrent();
+    }
+
+    private CompletableFuture<?> whenCurrent() {
+        return isCurrent()
+                ? CompletableFuture.completedFuture(true)
+                : store.get(AccessTables.ACCESS, AccessTables.SETTINGS);
+    }
+
+    CompletableFuture<UserAccount> account(String name) {
+        return whenCurrent()
+                .thenCompose(
+                        _ -> {
+                            if (name.isEmpty() || name.length() > StoredUser.NAME_LENGTH_MAX) {
+                                return CompletableFuture.completedFuture(
+                                        new UserAccount(name, UserState.ABSENT));
+                            }
+                            // Interned even without stored users, so that a later row reaches the
+                            // connection.
+                            UserAccount account = accounts.intern(name);
+                            return hasUsers
+                                    ? accounts.load(name)
+                                    : CompletableFuture.completedFuture(account);
+                        });
+    }
+
+    /** Without a read, so possibly outdated. */
+    UserAccount cachedAccount(String name) {
+        return accounts.intern(name);
+    }
+
+    @Override
+    public CompletableFuture<Identity> attach(Identity identity) {
+        String name = identity.userName();
+        if (name == null) {
+            return whenCurrent().thenApply(_ -> identity);
+        }
+        return account(name)
+                .thenApply(
+                        account -> {
+                            account.attached = true;
+                            return identity.withAccount(account);
+                        });
+    }
+
+    @Override
+    public @Nullable String whyDenied(Identity identity) {
+        return policy.whyDenied(identity);
+    }
+
+    /** Whether an attached identity has a stored user. */
+    public static boolean isStored(Identity identity) {
+        return identity.account() instanceof UserAccount account && account.state().exists();
+    }
+}

@@ -1,0 +1,39 @@
+package io.carillon.node;
+
+import io.carillon.auth.Identity;
+import io.carillon.auth.stored.AuthorPermissions;
+import io.carillon.bridge.Bridges;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.Author;
+import io.carillon.shard.api.PublishRights;
+import java.util.concurrent.CompletableFuture;
+
+/** Applies the ACL to wills and retained messages, except those of bridges. */
+record AuthorRights(AuthorPermissions permissions) implements PublishRights {
+    @Override
+    public boolean mayPublish(Author author, Topic topic, QoS qos, boolean retain) {
+        return isExempt(author) || permissions.mayPublishWill(identity(author), topic, qos, retain);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> mayRetain(Author author, Topic topic, QoS qos) {
+        return isExempt(author)
+                ? CompletableFuture.completedFuture(true)
+                : permissions.mayRetain(identity(author), topic, qos);
+    }
+
+    @Override
+    public boolean allowsAll() {
+        return permissions.isUnrestricted();
+    }
+
+    private boolean isExempt(Author author) {
+        return allowsAll() || Bridges.isSession(author.clientId());
+    }
+
+    private static Identity identity(Author author) {
+        return Identity.absent(
+                author.clientId(), author.principal().userName(), author.principal().groups());
+    }
+}
