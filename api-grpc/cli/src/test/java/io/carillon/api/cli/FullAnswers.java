@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.carillon.api.ProtoFiles;
+import io.carillon.api.access.TokenFile;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.MethodType;
@@ -115,7 +116,7 @@ final class FullAnswers implements AutoCloseable {
             case LONG -> Long.valueOf(VALUE);
             case FLOAT -> Float.valueOf(VALUE);
             case DOUBLE -> Double.valueOf(VALUE);
-            case STRING -> VALUE;
+            case STRING -> field.getName().equals("sha256") ? TokenFile.sha256(VALUE) : VALUE;
             case BYTE_STRING -> ByteString.copyFromUtf8(VALUE);
             case ENUM -> field.getEnumType().getValues().getLast();
             case MESSAGE -> full(field.getMessageType());

@@ -83,7 +83,7 @@ final class ReleasedJsonTest {
         }
     }
 
-    private static String[] arguments(CommandSpec command, String address) {
+    private String[] arguments(CommandSpec command, String address) {
         List<String> words = new ArrayList<>(Arrays.asList(command.qualifiedName().split(" ")));
         words.removeFirst();
         for (OptionSpec option : command.options()) {
@@ -106,6 +106,9 @@ final class ReleasedJsonTest {
                                     (label.equals("ROLE") ? "read|operate" : label).split("\\|");
                             words.add(choice.length > 1 ? choice[0] : FullAnswers.VALUE);
                         });
+        if (command.userObject() instanceof ClusterBackupCommand) {
+            words.set(words.size() - 1, home.resolve("backup.zip").toString());
+        }
         return words.toArray(String[]::new);
     }
 
