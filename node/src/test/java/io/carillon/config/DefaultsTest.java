@@ -64,9 +64,9 @@ final class DefaultsTest {
             cluster.fillBytesPerSecond 33554432
             cluster.kubernetes.url https://kubernetes.default.svc
             cluster.minorityGrace 3000
-            cluster.replaceAfter 0
             cluster.name carillon
             cluster.peerBind 127.0.0.1:7701
+            cluster.replaceAfter 0
             cluster.replicas 3
             cluster.shards 16
             cluster.size 3
