@@ -1,5 +1,6 @@
 package io.carillon.connector;
 
+import java.util.Locale;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.bridge.BridgeKeys;
 import io.carillon.config.schema.Items;
@@ -77,14 +78,17 @@ public record ConnectorKind<C>(
         return key(path).filter(key -> key.type().equals(Types.PATH)).isPresent();
     }
 
-    public boolean isList(String path) {
+    public boolean isBoolean(String path) { return key(path).filter(key -> key.type().equals(Types.BOOLEAN)).isPresent(); }
+
+public boolean isList(String path) {
         return key(path).filter(key -> key.type().isList()).isPresent();
     }
 
     /** The settings that a text stands for: one, or one for each entry of a mapping. */
     public Map<String, String> expand(String path, String text) {
         List<String> items = Items.split(text).stream().map(String::strip).toList();
-        if (!isMapping(path)) {
+        if (isBoolean(path) && text.matches("True|TRUE|False|FALSE")) { return Map.of(path, text.toLowerCase(Locale.ROOT)); }
+if (!isMapping(path)) {
             return Map.of(path, isList(path) ? Items.join(",", items) : text);
         }
         Map<String, String> entries = new HashMap<>();
