@@ -150,7 +150,7 @@ final class Bridge implements Link.User {
             }
         } else {
             // The node that leads now tells how it stands.
-            LOG.info("bridge {}: another node runs it from now on", setup.name());
+            LOG.info("bridge {}: moved to another node", setup.name());
             leave();
         }
     }
@@ -190,7 +190,7 @@ final class Bridge implements Link.User {
                         return;
                     }
                     if (found == null) {
-                        lost("its session can't be looked at: " + failure);
+                        lost("cannot read its session: " + failure);
                         return;
                     }
                     resumes = !found.isEmpty() && found.equals(setup.out().filters());
@@ -267,7 +267,7 @@ final class Bridge implements Link.User {
                         lost(
                                 "the broker at "
                                         + remote
-                                        + " can't be approached: "
+                                        + " is unreachable: "
                                         + (failure == null ? "" : failure.getMessage()));
                     }
                 });
@@ -311,11 +311,11 @@ final class Bridge implements Link.User {
         }
         long delayMillis = backOff.next();
         if (cause.equals(lastCause)) {
-            LOG.debug("bridge {}: {}; next try in {} ms", setup.name(), cause, delayMillis);
+            LOG.debug("bridge {}: {}; retrying in {} ms", setup.name(), cause, delayMillis);
         } else {
             lastCause = cause;
             LOG.warn(
-                    "bridge {}: {}; next try in {} ms, and so on until it is connected",
+                    "bridge {}: {}; retrying in {} ms and until it connects",
                     setup.name(),
                     cause,
                     delayMillis);

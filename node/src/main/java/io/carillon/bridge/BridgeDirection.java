@@ -173,14 +173,14 @@ final class BridgeDirection {
                     from.write(new Pubcomp(id));
                 }
             }
-            default -> throw new IllegalArgumentException("not an answer: " + packet);
+            default -> throw new IllegalArgumentException("not an acknowledgement: " + packet);
         }
         return true;
     }
 
     /** Does not pass, and never will. */
     void drop(QoS qos, int packetId, MqttClient from) {
-        refused("it is too large, or its topic can't be there");
+        refused("it is too large, or its topic has no valid mapping");
         done(qos, packetId, from);
     }
 
@@ -214,8 +214,8 @@ final class BridgeDirection {
         if (!refusalLogged) {
             refusalLogged = true;
             LOG.warn(
-                    "bridge {}: a message is dropped: {}; what follows on this connection is"
-                            + " counted only",
+                    "bridge {}: dropped a message: {}; further drops on this connection are"
+                            + " only counted",
                     name,
                     cause);
         }

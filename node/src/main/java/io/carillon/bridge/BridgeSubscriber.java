@@ -50,7 +50,7 @@ final class BridgeSubscriber implements MqttClient.User {
     public void received(MqttClient client, Packet packet) {
         switch (packet) {
             case Connack(_, ReasonCode reason, _) when reason.isError() ->
-                    end(client, "this broker refuses it: " + reason);
+                    end(client, "the local broker rejected the bridge: " + reason);
             case Connack _ -> {
                 // Retained messages come with the first connection to the other broker.
                 setup.out().subscribe(client, RetainHandling.NEVER);
@@ -68,7 +68,7 @@ final class BridgeSubscriber implements MqttClient.User {
                 endIfDone(client);
             }
             case Disconnect(ReasonCode reason, _, _, _, _) ->
-                    end(client, "this broker ended its connection: " + reason);
+                    end(client, "the local broker closed the bridge's connection: " + reason);
             default -> {
                 // A message that waits comes again with the next connection.
             }

@@ -41,7 +41,7 @@ record ConnectAttempt(
             throws IOException {
         InetSocketAddress address = remote.toSocketAddress();
         if (address.isUnresolved()) {
-            throw new IOException("the host " + remote.host() + " has no address");
+            throw new IOException("the host " + remote.host() + " cannot be resolved");
         }
         Optional<Path> file = config.passwordFile();
         byte[] password =
@@ -71,7 +71,7 @@ record ConnectAttempt(
         try {
             return builder.build();
         } catch (IllegalArgumentException e) {
-            throw new IOException("its TLS files are no good: " + e.getMessage(), e);
+            throw new IOException("its TLS files are invalid: " + e.getMessage(), e);
         }
     }
 

@@ -101,7 +101,7 @@ final class Link implements MqttClient.User {
 
     private void late() {
         if (!up) {
-            fail("a broker did not answer within " + OPEN_SECONDS_MAX + " s");
+            fail("a broker did not respond within " + OPEN_SECONDS_MAX + " s");
         }
     }
 
@@ -132,7 +132,7 @@ final class Link implements MqttClient.User {
                 }
             }
             case Disconnect(ReasonCode reason, _, String text, _, _) ->
-                    fail(name(from) + " ended the connection: " + reason + inBrackets(text));
+                    fail(name(from) + " sent DISCONNECT: " + reason + inBrackets(text));
             case Pingresp _, Unsuback _ -> {}
             default -> fail(name(from) + " sent a " + packet.name());
         }
@@ -158,7 +158,7 @@ final class Link implements MqttClient.User {
         ReasonCode reason = connack.reason();
         String cause =
                 name(from)
-                        + " refuses the bridge: "
+                        + " rejected the bridge: "
                         + reason
                         + inBrackets(connack.properties().reasonString());
         if (isRemote(from)) {
@@ -208,7 +208,7 @@ final class Link implements MqttClient.User {
                     suback,
                     (filter, reason) ->
                             LOG.warn(
-                                    "bridge {}: {} does not let it subscribe to {}: {}",
+                                    "bridge {}: {} rejected the subscription to {}: {}",
                                     setup.name(),
                                     name(from),
                                     filter,

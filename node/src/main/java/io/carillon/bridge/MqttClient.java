@@ -175,7 +175,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
 
     private void ping() {
         if (!heard && !paused) {
-            fail("nothing came within the keep alive time");
+            fail("keep-alive timeout");
             return;
         }
         heard = false;
@@ -300,7 +300,7 @@ final class MqttClient extends ChannelInboundHandlerAdapter {
                 // All that is there.
             }
         } catch (MalformedPacket e) {
-            fail("the broker sent what is no MQTT " + version + ": " + e.getMessage());
+            fail("the broker sent invalid MQTT " + version + ": " + e.getMessage());
         } finally {
             processing = false;
             if (closed || unread != null && !unread.isReadable()) {

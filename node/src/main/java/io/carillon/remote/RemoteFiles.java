@@ -51,7 +51,7 @@ public final class RemoteFiles {
                     null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException("its TLS files are no good: " + e.getMessage(), e);
+            throw new IOException("its TLS files are invalid: " + e.getMessage(), e);
         }
     }
 }

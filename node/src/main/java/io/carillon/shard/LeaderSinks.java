@@ -84,7 +84,7 @@ final class LeaderSinks {
                                 + known.id
                                 + " is unreadable; restore a backup or delete that session");
             }
-            attachments.end(known, "the client id is a sink's");
+            attachments.end(known, "the client ID is reserved for a sink");
         }
         SinkSession now =
                 stored == null

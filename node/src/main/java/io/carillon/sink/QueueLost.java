@@ -24,7 +24,7 @@ final class QueueLost extends Exception {
         } catch (ExecutionException e) {
             throw new QueueLost(TargetSetup.reason(e));
         } catch (TimeoutException e) {
-            throw new QueueLost("its shard does not answer");
+            throw new QueueLost("its shard is not responding");
         }
     }
 }

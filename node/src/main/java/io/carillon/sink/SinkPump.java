@@ -95,7 +95,7 @@ final class SinkPump {
             }
         } catch (QueueLost e) {
             LOG.info(
-                    "sink {}: this node no longer passes {} on: {}",
+                    "sink {}: this node stopped forwarding {}: {}",
                     sink.name(),
                     session.clientId(),
                     e.getMessage());
@@ -129,7 +129,7 @@ final class SinkPump {
                     Math.max(backOff.next(), e instanceof RetryLater later ? later.millis() : 0);
             failed(String.valueOf(e.getMessage()), delayMillis);
         } catch (RuntimeException e) {
-            LOG.error("sink {} has a fault", sink.name(), e);
+            LOG.error("sink {}: internal error; retrying", sink.name(), e);
             delayMillis = backOff.next();
             failed(e.toString(), delayMillis);
         }
@@ -228,7 +228,7 @@ final class SinkPump {
         backOff.reset();
         if (!isWorking()) {
             LOG.info(
-                    "sink {}: {} is passed on to {}",
+                    "sink {}: forwarding {} to {}",
                     sink.name(),
                     session.clientId(),
                     sink.config().target().address());
@@ -244,7 +244,7 @@ final class SinkPump {
                         .isPresent();
         LOG.atLevel(known ? Level.DEBUG : Level.WARN)
                 .log(
-                        "sink {}: {}; messages wait, next try in {} ms",
+                        "sink {}: {}; messages stay queued, retrying in {} ms",
                         sink.name(),
                         problem,
                         delayMillis);

@@ -213,7 +213,7 @@ final class MosquittoBridgeIT {
                                 "bridges.plant.passwordFile=" + password)) {
             Awaitility.await("a line in the log")
                     .atMost(Duration.ofSeconds(20))
-                    .until(() -> broker.output().contains("refuses the bridge"));
+                    .until(() -> broker.output().contains("rejected the bridge"));
             assertTrue(broker.output().contains("check bridges.plant.userName"), broker.output());
             publish(broker, 0, 10);
             Files.writeString(password, "right\n");

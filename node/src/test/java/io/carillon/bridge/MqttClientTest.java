@@ -54,6 +54,6 @@ final class MqttClientTest {
         end.pass(Duration.ofSeconds(10));
         assertEquals(List.of(), end.events);
         end.pass(Duration.ofSeconds(10));
-        assertEquals(List.of("nothing came within the keep alive time"), end.events);
+        assertEquals(List.of("keep-alive timeout"), end.events);
     }
 }

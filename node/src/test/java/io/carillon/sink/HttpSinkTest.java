@@ -113,7 +113,7 @@ final class HttpSinkTest {
         start();
         node.publish("a/1", "first");
         node.publish("a/1", "second");
-        node.awaitCtl("s +http +failing +2 .*answers HTTP " + status, "sink", "list");
+        node.awaitCtl("s +http +failing +2 .*responded with HTTP " + status, "sink", "list");
         service.reply(_ -> Reply.OK);
 
         assertEquals(List.of("first", "second"), service.bodies(2));

@@ -112,8 +112,8 @@ final class KafkaSinkIT {
                 List.of(
                         ".*larger than the max message size the server.*",
                         ".*larger than 3000000.*",
-                        ".*gives no name that the message may have.*",
-                        ".*gives no name that the message may have.*"),
+                        ".*yields an invalid topic name.*",
+                        ".*yields an invalid topic name.*"),
                 reasons);
         assertEquals(
                 List.of("1", "2", "3"),

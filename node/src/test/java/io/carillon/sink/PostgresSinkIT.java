@@ -103,7 +103,7 @@ final class PostgresSinkIT {
                         ".*violates check constraint.*",
                         ".*invalid input syntax for type numeric.*",
                         ".*column note holds U\\+0000.*",
-                        "the payload is no JSON.*",
+                        "the payload is not JSON.*",
                         ".*value too long.*"),
                 reasons);
     }

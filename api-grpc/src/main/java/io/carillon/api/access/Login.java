@@ -96,7 +96,7 @@ public record Login(
         ApiTokens.Holder holder =
                 apiTokens
                         .find(digest)
-                        .orElseThrow(() -> refused("a token that this node does not know", here));
+                        .orElseThrow(() -> refused("an unknown or revoked token", here));
         Caller.Publisher publisher =
                 holder.role() == Role.PUBLISH
                         ? new Caller.Publisher(
@@ -190,7 +190,7 @@ public record Login(
         return here
                 ? new Refused(
                         Code.UNAUTHENTICATED,
-                        message + "; on this host the one in " + local.file() + " is good",
+                        message + "; on this host, use the token in " + local.file(),
                         Map.of("token_file", local.file().toString()))
                 : new Refused(
                         Code.UNAUTHENTICATED,

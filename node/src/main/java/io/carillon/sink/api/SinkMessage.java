@@ -92,7 +92,7 @@ public final class SinkMessage {
             json = text == null ? null : StrictJson.parse(text);
         }
         if (json == null) {
-            throw new RecordRefused("the payload is no JSON, which a template needs", this);
+            throw new RecordRefused("the payload is not JSON, which a template requires", this);
         }
         return json;
     }

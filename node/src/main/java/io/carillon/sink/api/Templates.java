@@ -182,7 +182,7 @@ public final class Templates {
         String text = message.text();
         if (text == null) {
             throw new RecordRefused(
-                    "the payload is no UTF-8, which ${payload} has to be here; ${payloadBase64} takes any",
+                    "the payload is not UTF-8, which ${payload} requires here; use ${payloadBase64} for binary data",
                     message);
         }
         return text;

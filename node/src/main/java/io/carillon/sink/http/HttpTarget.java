@@ -94,7 +94,7 @@ public final class HttpTarget implements SinkTarget {
         if (status / 100 == 2) {
             return said;
         }
-        String reason = config.address() + " answers " + said + advice(status);
+        String reason = config.address() + " responded with " + said + advice(status);
         String retryAfter = response.retryAfter();
         if (retryAfter != null) {
             throw new RetryLater(reason, delayMillis(retryAfter));
@@ -133,7 +133,7 @@ public final class HttpTarget implements SinkTarget {
                     e.getCause() instanceof ConnectException
                             ? "no connection"
                             : TargetSetup.reason(e);
-            throw new IOException(config.address() + " is not reached: " + reason, e);
+            throw new IOException(config.address() + " is unreachable: " + reason, e);
         } catch (ExecutionException e) {
             String reason = config.address() + " sent no response: " + TargetSetup.reason(e);
             if (!(e.getCause()
@@ -143,10 +143,10 @@ public final class HttpTarget implements SinkTarget {
             throw RecordRefused.unclear(reason, "closed", LONG_PATIENCE);
         } catch (TimeoutException e) {
             throw timedOut(
-                    messages, config.address() + " does not answer within " + setup.key("timeout"));
+                    messages, config.address() + " did not respond within " + setup.key("timeout"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node stops");
+            throw new InterruptedIOException("the node is shutting down");
         }
     }
 

@@ -77,7 +77,7 @@ record KafkaPositions(String topic, String queueId) {
                     throw new IOException(
                             "the topic "
                                     + topic
-                                    + " is not read to its end in time: a transaction of another sink is still open");
+                                    + " could not be read to its end in time: a transaction of another sink is still open");
                 }
                 for (ConsumerRecord<byte[], byte[]> each : consumer.poll(POLL)) {
                     newest = Arrays.equals(each.key(), key) ? each.value() : newest;

@@ -56,7 +56,7 @@ record KafkaRecords(KafkaConfig config, TargetSetup setup) {
                 || topic.equals(config.positionsTopic())) {
             throw new RecordRefused(
                     setup.key("kafka.topic")
-                            + " gives no name that the message may have: '"
+                            + " yields an invalid topic name for this message: '"
                             + Objects.toString(topic, "")
                             + "'",
                     message);

@@ -112,7 +112,7 @@ final class KafkaSettings {
                 pem.append(pem("CERTIFICATE", each.getEncoded()));
             }
         } catch (GeneralSecurityException e) {
-            throw new IOException("its TLS files are no good: " + e.getMessage(), e);
+            throw new IOException("its TLS files are invalid: " + e.getMessage(), e);
         }
         return pem.toString();
     }

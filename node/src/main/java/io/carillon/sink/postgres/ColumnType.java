@@ -111,7 +111,7 @@ record ColumnType(String base, int modifier, boolean isArray) {
 
     private static String withoutNul(String text) throws UnfitValue {
         if (text.indexOf('\0') >= 0) {
-            throw new UnfitValue("holds U+0000, which PostgreSQL takes as bytea only");
+            throw new UnfitValue("holds U+0000, which PostgreSQL only accepts as bytea");
         }
         return text;
     }
