@@ -1,6 +1,5 @@
 package io.carillon.connector;
 
-import java.util.Locale;
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.bridge.BridgeKeys;
 import io.carillon.config.schema.Items;
@@ -15,6 +14,7 @@ import io.carillon.config.sink.SinkKeys;
 import io.carillon.metadata.MetadataTable;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -78,17 +78,21 @@ public record ConnectorKind<C>(
         return key(path).filter(key -> key.type().equals(Types.PATH)).isPresent();
     }
 
-    public boolean isBoolean(String path) { return key(path).filter(key -> key.type().equals(Types.BOOLEAN)).isPresent(); }
+    public boolean isBoolean(String path) {
+        return key(path).filter(key -> key.type().equals(Types.BOOLEAN)).isPresent();
+    }
 
-public boolean isList(String path) {
+    public boolean isList(String path) {
         return key(path).filter(key -> key.type().isList()).isPresent();
     }
 
     /** The settings that a text stands for: one, or one for each entry of a mapping. */
     public Map<String, String> expand(String path, String text) {
         List<String> items = Items.split(text).stream().map(String::strip).toList();
-        if (isBoolean(path) && text.matches("True|TRUE|False|FALSE")) { return Map.of(path, text.toLowerCase(Locale.ROOT)); }
-if (!isMapping(path)) {
+        if (isBoolean(path) && text.matches("True|TRUE|False|FALSE")) {
+            return Map.of(path, text.toLowerCase(Locale.ROOT));
+        }
+        if (!isMapping(path)) {
             return Map.of(path, isList(path) ? Items.join(",", items) : text);
         }
         Map<String, String> entries = new HashMap<>();

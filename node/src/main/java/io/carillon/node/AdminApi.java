@@ -21,6 +21,7 @@ import io.carillon.admin.message.Feeds;
 import io.carillon.admin.message.ImportReceipts;
 import io.carillon.admin.message.MessageHandlers;
 import io.carillon.admin.message.Publishing;
+import io.carillon.admin.message.UserPublishing;
 import io.carillon.admin.rebalance.RebalanceService;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.token.StoredTokens;
@@ -275,6 +276,8 @@ record AdminApi(
         ImportReceipts receipts = new ImportReceipts(core.metadata(), shards);
         receipts.migrateWhenFinalized();
         new MessageHandlers(name(), core.trie(), shards, publishing, receipts).register(handlers);
+        new UserPublishing(publishing, core.access().access(), core.access()::identityOf)
+                .register(handlers);
 
         new BridgeAnswers(name(), bridges, core.connectors()).register(handlers);
         new ConnectorSteps(core.connectors(), sinks, bridges, new SinkQueues(shards))

@@ -1,70 +1,88 @@
 package io.carillon.shard;
 
-import java.util.List;
-import io.carillon.record.Principal;
-import io.carillon.mqtt.packet.QoS;
-import java.util.Set;
-import io.carillon.shard.api.SinkSession;
-import io.carillon.shard.store.Spaces;
-import org.junit.jupiter.api.Test;
+import static io.carillon.shard.TestSinks.result;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.carillon.shard.TestSinks.result;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.record.Principal;
+import io.carillon.shard.api.SinkSession;
+import io.carillon.shard.store.Spaces;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 /** The stored state of a sink's queue, before and after feature level 2. */
 final class SinkStateTest {
-private static final SinkSession SINK = new SinkSession("s", 0, 1, "f123456789abcdef", true, true);
+    private static final SinkSession SINK =
+            new SinkSession("s", 0, 1, "f123456789abcdef", true, true);
 
-private TestNode node = TestNode.start();
+    private TestNode node = TestNode.start();
 
-private SinkQueues queues() { return new SinkQueues(node.shards); }
+    private SinkQueues queues() {
+        return new SinkQueues(node.shards);
+    }
 
-private SinkSession afterCrash() {
-node = node.crash();
-node.run();
-return result(node, queues().describe()).getFirst().session();
-}
+    private SinkSession afterCrash() {
+        node = node.crash();
+        node.run();
+        return result(node, queues().describe()).getFirst().session();
+    }
 
-private Principal owner() {
-return result(node, node.shards.admin(SINK.clientId(), leader -> leader.describe(List.of(SINK.clientId()), _ -> true))).getFirst().row().principal();
-}
+    private Principal owner() {
+        return result(
+                        node,
+                        node.shards.admin(
+                                SINK.clientId(),
+                                leader -> leader.describe(List.of(SINK.clientId()), _ -> true)))
+                .getFirst()
+                .row()
+                .principal();
+    }
 
-@Test void migrationKeepsIdPositionPauseAndMessages() {
-TestSinks.enrol(node, SINK, "a");
-node.publish("a", "queued", QoS.AT_LEAST_ONCE);
-result(node, queues().recordWritten(SINK, 0, 7));
-var _ = queues().migrate(SINK);
-node.runWithoutSync();
+    @Test
+    void migrationKeepsIdPositionPauseAndMessages() {
+        TestSinks.enrol(node, SINK, "a");
+        node.publish("a", "queued", QoS.AT_LEAST_ONCE);
+        result(node, queues().recordWritten(SINK, 0, 7));
+        var _ = queues().migrate(SINK);
+        node.runWithoutSync();
 
-assertEquals(SINK.withWritten(0, 7), afterCrash());
-assertEquals(new Principal("$sink/f123456789abcdef/1", Set.of("holds-back", "paused", "written-7")), owner(), "the format of release d6ec48ce");
+        assertEquals(SINK.withWritten(0, 7), afterCrash());
+        assertEquals(
+                new Principal(
+                        "$sink/f123456789abcdef/1", Set.of("holds-back", "paused", "written-7")),
+                owner(),
+                "the format of release d6ec48ce");
 
-result(node, queues().migrate(SINK));
-TestSinks.enrol(node, SINK, "a"); // as by a leader that has not learned the level yet
+        result(node, queues().migrate(SINK));
+        TestSinks.enrol(node, SINK, "a"); // as by a leader that has not learned the level yet
 
-assertEquals(SINK.withWritten(0, 7).migrated(), afterCrash());
-assertEquals(new Principal("$sink", Set.of()), owner());
-assertEquals(List.of("queued"), TestSinks.drain(node, SINK));
-}
+        assertEquals(SINK.withWritten(0, 7).migrated(), afterCrash());
+        assertEquals(new Principal("$sink", Set.of()), owner());
+        assertEquals(List.of("queued"), TestSinks.drain(node, SINK));
+    }
 
-@Test void aPositionOnlyAppliesToItsTarget() {
-TestSinks.enrol(node, SINK.migrated(), "a");
-result(node, queues().recordWritten(SINK, 1, 7));
-afterCrash();
+    @Test
+    void aPositionOnlyAppliesToItsTarget() {
+        TestSinks.enrol(node, SINK.migrated(), "a");
+        result(node, queues().recordWritten(SINK, 1, 7));
+        afterCrash();
 
-assertEquals(7, result(node, queues().recordWritten(SINK, 1, 5)));
-assertEquals(0, result(node, queues().recordWritten(SINK, 2, 0)));
-}
+        assertEquals(7, result(node, queues().recordWritten(SINK, 1, 5)));
+        assertEquals(0, result(node, queues().recordWritten(SINK, 2, 0)));
+    }
 
-@Test void deletingAQueueDeletesItsRow() {
-TestSinks.enrol(node, SINK.migrated(), "a");
-int rows = node.rows(Spaces.COUNTERS).size();
+    @Test
+    void deletingAQueueDeletesItsRow() {
+        TestSinks.enrol(node, SINK.migrated(), "a");
+        int rows = node.rows(Spaces.COUNTERS).size();
 
-assertFalse(result(node, queues().delete(SINK.clientId(), () -> false)));
-assertEquals(rows, node.rows(Spaces.COUNTERS).size());
-assertTrue(result(node, queues().delete(SINK.clientId(), () -> true)));
-assertEquals(rows - 1, node.rows(Spaces.COUNTERS).size());
-node.assertEmptyStore();
-}
+        assertFalse(result(node, queues().delete(SINK.clientId(), () -> false)));
+        assertEquals(rows, node.rows(Spaces.COUNTERS).size());
+        assertTrue(result(node, queues().delete(SINK.clientId(), () -> true)));
+        assertEquals(rows - 1, node.rows(Spaces.COUNTERS).size());
+        node.assertEmptyStore();
+    }
 }

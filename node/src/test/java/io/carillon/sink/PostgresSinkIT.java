@@ -12,6 +12,7 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -330,5 +331,48 @@ final class PostgresSinkIT {
         Files.move(folder.resolve("data"), folder.resolve("lost"));
         Files.move(folder.resolve("backup"), folder.resolve("data"));
         start("", settings);
+    }
+
+    @Test
+    void onlyASinkFromAFileUsesThePgpassOfTheNodesUser() throws Exception {
+        String url = "postgres.url=" + PostgresServer.url(postgres.port());
+        Path pgpass =
+                Files.writeString(
+                        folder.resolve("pgpass"),
+                        "*:" + postgres.port() + ":*:*:" + PostgresServer.PASSWORD);
+        Files.setPosixFilePermissions(pgpass, PosixFilePermissions.fromString("rw-------"));
+        System.setProperty("org.postgresql.pgpassfile", pgpass.toString());
+        try {
+            node =
+                    new SinkNode(
+                            folder,
+                            "",
+                            "sinks.file.topics=a",
+                            "sinks.file.postgres.table=pgpass",
+                            "sinks.file." + url);
+            node.awaitCtl("file +postgres +passing", "sink", "list");
+            node.ctl()
+                    .expect(
+                            "Created",
+                            "sink",
+                            "create",
+                            "api",
+                            "--set=topics=a",
+                            "--set=postgres.table=pgpass",
+                            "--set=" + url);
+            node.awaitCtl("api +postgres +failing.*password", "sink", "list");
+
+            node.ctl()
+                    .expect(
+                            "Updated",
+                            "sink",
+                            "update",
+                            "api",
+                            "--set=password=" + PostgresServer.PASSWORD);
+            node.publish("a", "1");
+            postgres.awaitRows("SELECT count(*) FROM pgpass", "2");
+        } finally {
+            System.clearProperty("org.postgresql.pgpassfile");
+        }
     }
 }

@@ -24,7 +24,7 @@ record ConfigTrees(ConnectorKind<?> kind) {
     /** Larger integers have lost digits as a JSON number. */
     private static final double EXACT_MAX = 1e15;
 
-private static final int PATH_LENGTH_MAX = 300;
+    private static final int PATH_LENGTH_MAX = 300;
 
     /** Applies a tree to settings as a JSON merge patch (RFC 7396). */
     Map<String, String> merge(Map<String, String> base, Struct tree) throws InvalidDefinition {
@@ -40,7 +40,9 @@ private static final int PATH_LENGTH_MAX = 300;
             throws InvalidDefinition {
         for (Map.Entry<String, Value> field : tree.getFieldsMap().entrySet()) {
             String path = prefix + field.getKey();
-if (path.length() > PATH_LENGTH_MAX) { throw new InvalidDefinition("unknown key " + Types.quote(path)); }
+            if (path.length() > PATH_LENGTH_MAX) {
+                throw new InvalidDefinition("unknown key " + Types.quote(path));
+            }
             Value value = field.getValue();
             if (value.hasStructValue()) {
                 collect(path + ".", value.getStructValue(), kept, given);
@@ -172,8 +174,6 @@ if (path.length() > PATH_LENGTH_MAX) { throw new InvalidDefinition("unknown key 
         if (kind.isFile(path)) {
             return ConnectorKey.Shape.FILE;
         }
-        return kind.isBoolean(path)
-                ? ConnectorKey.Shape.BOOLEAN
-                : ConnectorKey.Shape.TEXT;
+        return kind.isBoolean(path) ? ConnectorKey.Shape.BOOLEAN : ConnectorKey.Shape.TEXT;
     }
 }

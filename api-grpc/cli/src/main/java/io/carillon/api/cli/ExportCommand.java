@@ -1,32 +1,42 @@
 package io.carillon.api.cli;
 
-import java.util.ArrayList;
-import io.carillon.api.cli.output.Format;
 import com.google.gson.JsonObject;
-import java.util.List;
-import picocli.CommandLine.ParentCommand;
+import io.carillon.api.cli.manifest.Manifest;
 import io.carillon.api.cli.manifest.Trees;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonPrimitive;
-import com.google.protobuf.Message;
-import io.carillon.api.cli.connect.Problem;
+import io.carillon.api.cli.output.Format;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import io.carillon.api.cli.manifest.Manifest;
+import picocli.CommandLine.ParentCommand;
 
 /** Prints the manifest of a cluster. */
-@Command(name = "export", description = "Prints users, groups, ACL rules, bans, tokens, sinks and bridges as YAML for `apply`. Omits secrets and what files define.")
+@Command(
+        name = "export",
+        description =
+                "Prints users, groups, ACL rules, bans, tokens, sinks and bridges as YAML for `apply`. Omits secrets and what files define.")
 final class ExportCommand implements Runnable {
-@ParentCommand Carillonctl ctl;
+    @ParentCommand Carillonctl ctl;
 
-@Option(names = "--only", split = ",", paramLabel = "SECTION", description = "Sections to export, such as sinks,bridges (default: all).") List<String> only = new ArrayList<>();
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "SECTION",
+            description = "Sections to export, such as sinks,bridges (default: all).")
+    List<String> only = new ArrayList<>();
 
-@Option(names = "--with-hashes", description = "Include the password hashes of users, to copy them to another cluster.") boolean withHashes;
+    @Option(
+            names = "--with-hashes",
+            description = "Include the password hashes of users, to copy them to another cluster.")
+    boolean withHashes;
 
-@Override public void run() {
-JsonObject manifest = new Manifest(ctl.calls(), false, withHashes).export(only);
-if (ctl.format == Format.JSON) { ctl.out().show(Trees.struct(manifest)); } else { ctl.out().raw(Trees.yaml(manifest)); }
-}
+    @Override
+    public void run() {
+        JsonObject manifest = new Manifest(ctl.calls(), false, withHashes).export(only);
+        if (ctl.format == Format.JSON) {
+            ctl.out().show(Trees.struct(manifest));
+        } else {
+            ctl.out().raw(Trees.yaml(manifest));
+        }
+    }
 }

@@ -42,8 +42,8 @@ final class Subcommands {
         ALL.put("access", AccessCommand::new);
         ALL.put(BACKUP, BackupCommand::new);
         ALL.put("export", ExportCommand::new);
-ALL.put("apply", ApplyCommand::new);
-ALL.put("import", ImportCommand::new);
+        ALL.put("apply", ApplyCommand::new);
+        ALL.put("import", ImportCommand::new);
         ALL.put("context", ContextCommand::new);
         ALL.put("token", TokenCommand::new);
         ALL.put("completion", CompletionCommand::new);

@@ -1,33 +1,48 @@
 package io.carillon.api.cli.manifest;
 
-import io.carillon.api.v1.AclServiceGrpc;
-import com.google.gson.JsonObject;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonObject;
+import io.carillon.api.v1.AclServiceGrpc;
 import io.carillon.api.v1.GetAccessSettingsRequest;
 import io.carillon.api.v1.UpdateAccessSettingsRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster-wide access settings. */
 record AccessSection(AclServiceGrpc.AclServiceBlockingStub stub) implements Section {
-private static final List<String> FIELDS = List.of("denyAnonymous", "denyByDefault");
+    private static final List<String> FIELDS = List.of("denyAnonymous", "denyByDefault");
 
-@Override public JsonObject export() {
-var settings = stub.getAccessSettings(GetAccessSettingsRequest.getDefaultInstance());
-return Trees.of(UpdateAccessSettingsRequest.newBuilder().setDenyAnonymous(settings.getDenyAnonymous()).setDenyByDefault(settings.getDenyByDefault()));
-}
+    @Override
+    public JsonObject export() {
+        var settings = stub.getAccessSettings(GetAccessSettingsRequest.getDefaultInstance());
+        return Trees.of(
+                UpdateAccessSettingsRequest.newBuilder()
+                        .setDenyAnonymous(settings.getDenyAnonymous())
+                        .setDenyByDefault(settings.getDenyByDefault()));
+    }
 
-@Override public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
-var request = Trees.read(Trees.entry(name, wanted), FIELDS, UpdateAccessSettingsRequest.newBuilder()).build();
-if (Objects.equals(Trees.of(request).get(name), current)) { return Optional.empty(); }
-var planned = stub.updateAccessSettings(request.toBuilder().setDryRun(true).build());
-return Optional.of(Change.of(List.of(), () -> stub.updateAccessSettings(request)).with(planned.getImpact()));
-}
+    @Override
+    public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
+        var request =
+                Trees.read(
+                                Trees.entry(name, wanted),
+                                FIELDS,
+                                UpdateAccessSettingsRequest.newBuilder())
+                        .build();
+        if (Objects.equals(Trees.of(request).get(name), current)) {
+            return Optional.empty();
+        }
+        var planned = stub.updateAccessSettings(request.toBuilder().setDryRun(true).build());
+        return Optional.of(
+                Change.of(List.of(), () -> stub.updateAccessSettings(request))
+                        .with(planned.getImpact()));
+    }
 
-/** An omitted setting must not open the broker. */
-@Override public Optional<Change> delete(String name) { return Optional.empty(); }
+    /** An omitted setting must not open the broker. */
+    @Override
+    public Optional<Change> delete(String name) {
+        return Optional.empty();
+    }
 }

@@ -1,29 +1,41 @@
 package io.carillon.api.cli.manifest;
 
-import io.carillon.api.v1.AclServiceGrpc;
-import com.google.gson.JsonObject;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonObject;
+import io.carillon.api.v1.AclServiceGrpc;
 import io.carillon.api.v1.GetAclRequest;
 import io.carillon.api.v1.PutAclRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The global ACL rules, under the one name {@code rules}. */
 record AclSection(AclServiceGrpc.AclServiceBlockingStub stub) implements Section {
-private static final List<String> FIELDS = List.of("rules");
+    private static final List<String> FIELDS = List.of("rules");
 
-@Override public JsonObject export() { return Trees.of(stub.getAcl(GetAclRequest.getDefaultInstance()), FIELDS); }
+    @Override
+    public JsonObject export() {
+        return Trees.of(stub.getAcl(GetAclRequest.getDefaultInstance()), FIELDS);
+    }
 
-@Override public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
-var request = Trees.read(Trees.entry(name, wanted), FIELDS, PutAclRequest.newBuilder()).build();
-if (Objects.equals(Trees.of(request).get(name), current)) { return Optional.empty(); }
-var planned = stub.putAcl(request.toBuilder().setDryRun(true).build());
-return planned.getChanged() ? Optional.of(Change.of(List.of(), () -> stub.putAcl(request)).with(planned.getImpact())) : Optional.empty();
-}
+    @Override
+    public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
+        var request =
+                Trees.read(Trees.entry(name, wanted), FIELDS, PutAclRequest.newBuilder()).build();
+        if (Objects.equals(Trees.of(request).get(name), current)) {
+            return Optional.empty();
+        }
+        var planned = stub.putAcl(request.toBuilder().setDryRun(true).build());
+        return planned.getChanged()
+                ? Optional.of(
+                        Change.of(List.of(), () -> stub.putAcl(request)).with(planned.getImpact()))
+                : Optional.empty();
+    }
 
-@Override public Optional<Change> delete(String name) { return put(name, new JsonArray(), export().get(name)); }
+    @Override
+    public Optional<Change> delete(String name) {
+        return put(name, new JsonArray(), export().get(name));
+    }
 }

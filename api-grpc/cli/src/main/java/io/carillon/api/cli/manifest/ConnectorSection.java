@@ -1,37 +1,46 @@
 package io.carillon.api.cli.manifest;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.carillon.api.v1.ConnectorChange;
 import io.carillon.api.v1.DeleteConnectorRequest;
-import com.google.gson.JsonObject;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.carillon.api.v1.PutConnectorRequest;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonPrimitive;
-import com.google.protobuf.Message;
-import io.carillon.api.cli.connect.Problem;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Sinks or bridges. The broker compares them, since only it knows their secrets. */
 record ConnectorSection(ConnectorCalls calls) implements Section {
-@Override public JsonObject export() {
-JsonObject all = new JsonObject();
-calls.list().get().stream().filter(each -> !each.getReadOnly()).forEach(each -> all.add(each.getName(), Trees.of(each.getConfig())));
-return all;
-}
+    @Override
+    public JsonObject export() {
+        JsonObject all = new JsonObject();
+        calls.list().get().stream()
+                .filter(each -> !each.getReadOnly())
+                .forEach(each -> all.add(each.getName(), Trees.of(each.getConfig())));
+        return all;
+    }
 
-@Override public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
-PutConnectorRequest.Builder request = PutConnectorRequest.newBuilder().setName(name).setConfig(Trees.struct(Trees.mapping(wanted)));
-ConnectorChange planned = calls.put().apply(request.setDryRun(true).build());
-request.setDryRun(false).setIfRevision(planned.getConnector().getRevision());
-return planned.getChangedKeysCount() == 0 ? Optional.empty() : Optional.of(new Change(planned.getChangedKeysList(), () -> ConnectorCalls.remark(calls.put().apply(request.build()))));
-}
+    @Override
+    public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
+        PutConnectorRequest.Builder request =
+                PutConnectorRequest.newBuilder()
+                        .setName(name)
+                        .setConfig(Trees.struct(Trees.mapping(wanted)));
+        ConnectorChange planned = calls.put().apply(request.setDryRun(true).build());
+        request.setDryRun(false).setIfRevision(planned.getConnector().getRevision());
+        return planned.getChangedKeysCount() == 0
+                ? Optional.empty()
+                : Optional.of(
+                        new Change(
+                                planned.getChangedKeysList(),
+                                () -> ConnectorCalls.remark(calls.put().apply(request.build()))));
+    }
 
-@Override public Optional<Change> delete(String name) {
-DeleteConnectorRequest request = DeleteConnectorRequest.newBuilder().setName(name).build();
-var _ = calls.delete().apply(request.toBuilder().setDryRun(true).build());
-return Optional.of(new Change(List.of(), () -> ConnectorCalls.remark(calls.delete().apply(request))));
-}
+    @Override
+    public Optional<Change> delete(String name) {
+        DeleteConnectorRequest request = DeleteConnectorRequest.newBuilder().setName(name).build();
+        var _ = calls.delete().apply(request.toBuilder().setDryRun(true).build());
+        return Optional.of(
+                new Change(List.of(), () -> ConnectorCalls.remark(calls.delete().apply(request))));
+    }
 }

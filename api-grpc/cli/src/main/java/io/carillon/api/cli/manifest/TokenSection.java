@@ -1,46 +1,64 @@
 package io.carillon.api.cli.manifest;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import java.util.List;
 import io.carillon.api.v1.ListTokensRequest;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.carillon.api.v1.PutTokenRequest;
 import io.carillon.api.v1.PutTokenResponse;
 import io.carillon.api.v1.RevokeTokenRequest;
 import io.carillon.api.v1.TokenServiceGrpc;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import com.google.gson.JsonPrimitive;
-import com.google.protobuf.Message;
-import io.carillon.api.cli.connect.Problem;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * API tokens. An export has no digests, so applying an old one cannot revive a revoked token.
  *
  * @param mayIssue whether new secrets may be generated and printed
  */
-record TokenSection(TokenServiceGrpc.TokenServiceBlockingStub stub, boolean mayIssue) implements Section {
-private static final List<String> FIELDS = List.of("role", "user", "expires", "description", "sha256");
+record TokenSection(TokenServiceGrpc.TokenServiceBlockingStub stub, boolean mayIssue)
+        implements Section {
+    private static final List<String> FIELDS =
+            List.of("role", "user", "expires", "description", "sha256");
 
-@Override public JsonObject export() {
-JsonObject all = new JsonObject();
-stub.listTokens(ListTokensRequest.getDefaultInstance()).getTokensList().forEach(each -> all.add(each.getName(), Trees.of(each, FIELDS)));
-return all;
-}
+    @Override
+    public JsonObject export() {
+        JsonObject all = new JsonObject();
+        stub.listTokens(ListTokensRequest.getDefaultInstance())
+                .getTokensList()
+                .forEach(each -> all.add(each.getName(), Trees.of(each, FIELDS)));
+        return all;
+    }
 
-@Override public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
-PutTokenRequest request = Trees.read(wanted, FIELDS, PutTokenRequest.newBuilder()).setName(name).build();
-PutTokenResponse planned = stub.putToken(request.toBuilder().setDryRun(true).build());
-if (planned.getCreated() && request.getSha256().isEmpty() && !mayIssue) { throw Trees.invalid("a new token needs a secret; give its sha256, or add --issue-tokens to generate and print one"); }
-return planned.getChanged() ? Optional.of(new Change(Section.difference(Trees.of(request, FIELDS), current), () -> commit(request))) : Optional.empty();
-}
+    @Override
+    public Optional<Change> put(String name, JsonElement wanted, @Nullable JsonElement current) {
+        PutTokenRequest request =
+                Trees.read(wanted, FIELDS, PutTokenRequest.newBuilder()).setName(name).build();
+        PutTokenResponse planned = stub.putToken(request.toBuilder().setDryRun(true).build());
+        if (planned.getCreated() && request.getSha256().isEmpty() && !mayIssue) {
+            throw Trees.invalid(
+                    "a new token needs a secret; give its sha256, or add --issue-tokens to generate and print one");
+        }
+        return planned.getChanged()
+                ? Optional.of(
+                        new Change(
+                                Section.difference(Trees.of(request, FIELDS), current),
+                                () -> commit(request)))
+                : Optional.empty();
+    }
 
-private String commit(PutTokenRequest request) {
-String secret = stub.putToken(request).getSecret();
-return secret.isEmpty() || !mayIssue ? "" : "secret: " + secret;
-}
+    private String commit(PutTokenRequest request) {
+        String secret = stub.putToken(request).getSecret();
+        return secret.isEmpty() || !mayIssue ? "" : "secret: " + secret;
+    }
 
-@Override public Optional<Change> delete(String name) { return Optional.of(Change.of(List.of(), () -> stub.revokeToken(RevokeTokenRequest.newBuilder().setName(name).build()))); }
+    @Override
+    public Optional<Change> delete(String name) {
+        return Optional.of(
+                Change.of(
+                        List.of(),
+                        () ->
+                                stub.revokeToken(
+                                        RevokeTokenRequest.newBuilder().setName(name).build())));
+    }
 }

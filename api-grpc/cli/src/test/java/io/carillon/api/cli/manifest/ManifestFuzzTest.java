@@ -1,18 +1,27 @@
 package io.carillon.api.cli.manifest;
 
-import io.carillon.testing.Cost;
-import com.code_intelligence.jazzer.junit.FuzzTest;
-import com.google.gson.JsonObject;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.google.gson.JsonObject;
 import io.carillon.api.cli.connect.Problem;
+import io.carillon.testing.Cost;
+
 /** Any file is a tree that is exported as it was read, or a clear error. */
 final class ManifestFuzzTest {
-@FuzzTest void anyFile(byte[] data) { Cost.check(data.length, () -> read(new String(data, UTF_8))); }
+    @FuzzTest
+    void anyFile(byte[] data) {
+        Cost.check(data.length, () -> read(new String(data, UTF_8)));
+    }
 
-private static void read(String text) {
-JsonObject tree;
-try { tree = ManifestParser.parse("file", text); } catch (Problem _) { return; }
-assertEquals(tree, ManifestParser.parse("file", Trees.yaml(tree)));
-}
+    private static void read(String text) {
+        JsonObject tree;
+        try {
+            tree = ManifestParser.parse("file", text);
+        } catch (Problem _) {
+            return;
+        }
+        assertEquals(tree, ManifestParser.parse("file", Trees.yaml(tree)));
+    }
 }
