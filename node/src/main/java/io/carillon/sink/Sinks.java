@@ -27,7 +27,9 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a {@link RunningSink} for each definition, on one thread that is idle without sinks. */
+/**
+ * Keeps a {@link RunningSink} for each definition, on one thread that starts with the first sink.
+ */
 @AnyThread
 public final class Sinks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.sink");
@@ -62,9 +64,18 @@ public final class Sinks implements AutoCloseable {
     }
 
     public Sinks start() {
-        definitions.listen(wakeUps::release);
-        supervisor.start();
+        definitions.listen(this::wake);
+        if (!definitions.all().isEmpty()) {
+            wake();
+        }
         return this;
+    }
+
+    private synchronized void wake() {
+        if (supervisor.getState() == Thread.State.NEW) {
+            supervisor.start();
+        }
+        wakeUps.release();
     }
 
     /** The status of each defined sink, by name. */
@@ -84,7 +95,7 @@ public final class Sinks implements AutoCloseable {
     public CompletableFuture<Boolean> applied(String sink, long timeoutMillis) {
         CompletableFuture<Boolean> applied = new CompletableFuture<>();
         waiters.add(new Waiter(sink, applied));
-        wakeUps.release();
+        wake();
         return applied.completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
@@ -179,7 +190,9 @@ public final class Sinks implements AutoCloseable {
         closed = true;
         wakeUps.release();
         try {
-            var _ = supervisor.join(STOP_TIME_MAX);
+            if (supervisor.isAlive()) {
+                var _ = supervisor.join(STOP_TIME_MAX);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
