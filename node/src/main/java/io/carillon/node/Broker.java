@@ -293,6 +293,9 @@ public final class Broker implements AutoCloseable {
         parts.add("bridges", bridges.start());
         core.bans().listen(ban -> expel(ban, connections.admin()));
         core.access().stored().onRevocation(connections::review);
+        if (config.get(ClusterKeys.ENABLED)) {
+            core.access().stored().failFastWhile(core.readiness()::reasons);
+        }
         deployment.share(core.bans());
         deployment.join(
                 (reason, max) -> connections.close(max, ReasonCode.USE_ANOTHER_SERVER, reason),

@@ -4,6 +4,7 @@ import io.carillon.auth.AccountCheck;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
@@ -11,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the stored users, groups, rules and settings on this node. */
@@ -24,6 +26,7 @@ public final class StoredAccess implements AccountCheck {
     private final AccountCache accounts;
     private final CoalescedTask review = new CoalescedTask(this::reviewConnections);
     private volatile Runnable reviewer = () -> {};
+    private volatile Supplier<List<String>> notReady = List::of;
     private volatile boolean hasUsers;
 
     public StoredAccess(MetadataStore store, InstantSource clock) {
@@ -110,10 +113,24 @@ public final class StoredAccess implements AccountCheck {
         return !store.features().isAtLeast(FeatureLevel.V2) || store.isCurrent();
     }
 
+    /**
+     * While there are such reasons, an outdated node rejects logins at once, so that clients try
+     * another.
+     */
+    public void failFastWhile(Supplier<List<String>> notReadyReasons) {
+        notReady = notReadyReasons;
+    }
+
     private CompletableFuture<?> whenCurrent() {
-        return isCurrent()
-                ? CompletableFuture.completedFuture(true)
-                : store.get(AccessTables.ACCESS, AccessTables.SETTINGS);
+        if (isCurrent()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        List<String> reasons = notReady.get();
+        return reasons.isEmpty()
+                ? store.get(AccessTables.ACCESS, AccessTables.SETTINGS)
+                : CompletableFuture.failedFuture(
+                        new MetadataException(
+                                MetadataException.Reason.UNAVAILABLE, String.join("; ", reasons)));
     }
 
     CompletableFuture<UserAccount> account(String name) {

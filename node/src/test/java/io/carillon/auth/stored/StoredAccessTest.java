@@ -132,6 +132,10 @@ final class StoredAccessTest {
         store.setCurrent(false);
         assertEquals(SERVER_UNAVAILABLE, refused(login()));
         assertEquals(SERVER_UNAVAILABLE, refused(scram(secret)));
+        stored.failFastWhile(() -> List.of("no quorum"));
+        assertEquals(
+                new AuthResult.Refused(SERVER_UNAVAILABLE, "cannot check credentials: no quorum"),
+                login());
         assertExpelledAfter(
                 client,
                 () -> {

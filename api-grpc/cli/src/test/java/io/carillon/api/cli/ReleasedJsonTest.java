@@ -68,7 +68,7 @@ final class ReleasedJsonTest {
         int before = node.answers();
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        System.setIn(new ByteArrayInputStream("password\n".getBytes(StandardCharsets.UTF_8)));
+        System.setIn(new ByteArrayInputStream("name\nann\n".getBytes(StandardCharsets.UTF_8)));
         int exit =
                 Main.run(
                         environment(),
@@ -97,6 +97,9 @@ final class ReleasedJsonTest {
         if (command.name().equals("export")) {
             words.add("--only=tokens,sinks,bridges"); // FullAnswers has no last page
         }
+        if (command.qualifiedName().endsWith("access set")) {
+            words.add("--default=deny");
+        }
         words.addAll(List.of("--output=json", "--address=" + address));
         command.positionalParameters()
                 .forEach(
@@ -108,6 +111,9 @@ final class ReleasedJsonTest {
                         });
         if (command.userObject() instanceof ClusterBackupCommand) {
             words.set(words.size() - 1, home.resolve("backup.zip").toString());
+        }
+        if (command.userObject() instanceof UserImportCommand) {
+            words.set(words.size() - 1, "-");
         }
         return words.toArray(String[]::new);
     }
