@@ -81,7 +81,12 @@ final class Simulation {
         return net;
     }
 
-    World world() {
+    /** All kinds of faults, for a test that brings its own load. */
+Chaos faults() {
+return new Chaos(world, net, membership, nodes, Chaos.Strength.ALL);
+}
+
+World world() {
         return world;
     }
 

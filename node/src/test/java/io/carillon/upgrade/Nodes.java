@@ -115,7 +115,19 @@ final class Nodes implements AutoCloseable {
         admins.clear();
     }
 
-    SinkEndpoint sinkTarget() {
+    ClusterNode node(int number) {
+return cluster.node(number);
+}
+
+/** Restarts one node with another release, as a rolling upgrade does. */
+void restart(int number, Path program) {
+closeClients();
+node(number).terminate();
+node(number).exchangeProgram(program);
+cluster.start();
+}
+
+SinkEndpoint sinkTarget() {
         return sinkTarget;
     }
 

@@ -35,7 +35,12 @@ final class SinkEndpoint implements AutoCloseable {
         return List.copyOf(offered.getOrDefault("/" + sink, Set.of()));
     }
 
-    private synchronized void receive(HttpExchange exchange) throws IOException {
+    /** Forgets a sink's records, so that a redelivery shows. */
+synchronized void clear(String sink) {
+offered.remove("/" + sink);
+}
+
+private synchronized void receive(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             if (!body.isEmpty()) {

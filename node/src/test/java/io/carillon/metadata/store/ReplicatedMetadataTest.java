@@ -1,0 +1,210 @@
+package io.carillon.metadata.store;
+
+import java.util.ArrayList;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import io.carillon.metadata.FeatureLevel;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.carillon.metadata.MetadataException;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+import io.carillon.metadata.MetadataWrite;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Set;
+import io.carillon.shard.Shards;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.carillon.metadata.MetadataException.Reason;
+
+final class ReplicatedMetadataTest {
+    private static final int SHARDS = 4;
+    private static final MetadataTable RULES = MetadataTable.global("rules");
+    private static final MetadataTable USERS = MetadataTable.sharded("users");
+
+    private StandaloneMetadata node = new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS).start(1, FeatureLevel.V2);
+
+    static Stream<MetadataTable> tables() {
+        return Stream.of(RULES, USERS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("tables")
+    void comparesAndSets(MetadataTable table) {
+        long first = commit(put(table, "a", "1").ifAbsent());
+        assertFails(Reason.CONFLICT, node.store.commit(put(table, "a", "2").ifAbsent()));
+        long second = commit(put(table, "a", "3").ifRevision(first));
+        assertFails(Reason.CONFLICT, node.store.commit(MetadataWrite.delete(table, "a").ifRevision(first)));
+        assertEquals("3", value(table, "a"));
+
+        commit(MetadataWrite.delete(table, "a").ifRevision(second));
+        assertEquals("", value(table, "a"));
+        assertEquals(0, node.await(node.store.count(table)));
+        assertTrue(commit(put(table, "a", "4").ifAbsent()) > second);
+    }
+
+    @Test
+    void aBatchIsAtomicAndReachesWatchersBeforeItIsAcknowledged() {
+        commit(put(RULES, "a", "1"));
+        List<Set<String>> seen = new ArrayList<>();
+        node.store.watch(RULES, seen::add);
+        assertFails(Reason.CONFLICT, node.store.commit(List.of(put(RULES, "x", "1"), put(RULES, "a", "2").ifAbsent())));
+        List<MetadataWrite> batch = List.of(put(RULES, "b", "1"), MetadataWrite.delete(RULES, "a"));
+
+        assertEquals(List.of(Set.of("a"), Set.of("a", "b")), node.await(node.store.commit(batch).thenApply(_ -> List.copyOf(seen))));
+        assertEquals(Set.of("b"), node.store.local(RULES).keySet());
+        assertEquals(1, node.await(node.store.count(RULES)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("tables")
+    void independentWritesAreCheckedInOrder(MetadataTable table) {
+        List<MetadataWrite> writes = IntStream.range(0, 6_000).mapToObj(i -> put(table, "k" + i / 2, "v" + i).ifAbsent()).toList();
+        assertEquals(IntStream.range(0, 6_000).mapToObj(i -> i % 2 == 0).toList(), node.await(node.store.commitEach(writes)));
+        assertEquals(3_000, node.await(node.store.count(table)));
+        assertEquals("v14", value(table, "k7"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("tables")
+    void scansReturnEachRowOnceInOrder(MetadataTable table) {
+        List<String> keys = Stream.concat(Stream.of("a", "k", "k\0", "k\uFFFD", "k😀", "l"), IntStream.range(0, 200).mapToObj(i -> "k" + i)).sorted(MetadataRow.KEY_ORDER).toList();
+        // Large rows end each shard's page at a different key.
+        node.await(node.store.commitEach(keys.stream().map(key -> put(table, key, "x".repeat(20_000))).toList()));
+        commit(put(new MetadataTable(table.name() + "2", table.isGlobal()), "k", "other table"));
+
+        for (int limit : List.of(1, 7, 5_000)) {
+            assertEquals(keys, scan(table, "", limit));
+            assertEquals(keys.subList(1, keys.size() - 1), scan(table, "k", limit));
+        }
+        assertEquals(List.of(), node.await(node.store.scan(table, "a", "z", 10)).rows());
+    }
+
+    @Test
+    void rejectsWhatExceedsALimit() {
+        assertThrows(MetadataException.class, () -> put(USERS, "", "x"));
+        assertThrows(MetadataException.class, () -> put(USERS, "\uD800", "x"));
+        assertFails(Reason.INVALID, node.store.commit(List.of(put(USERS, "a", "1"), put(USERS, "b", "1"))));
+        String large = "x".repeat(MetadataWrite.VALUE_BYTES_MAX);
+        assertThrows(MetadataException.class, () -> put(USERS, "a", large + "x"));
+        assertFails(Reason.INVALID, node.store.commit(List.of(put(RULES, "a", large), put(RULES, "b", large))));
+
+        byte[] almostFull = new MetadataLayout.Totals(MetadataTable.GLOBAL_ROWS_MAX - 1, 0).toBytes();
+        node.write(batch -> batch.put(MetadataLayout.SPACE, MetadataLayout.stored(0, MetadataLayout.totalsKey(RULES)), almostFull));
+        commit(put(RULES, "a", "1"));
+        assertFails(Reason.FULL, node.store.commit(put(RULES, "b", "1")));
+        commit(put(RULES, "a", "2"));
+    }
+
+    @Test
+    void writesNothingUntilFinalized() {
+        node = new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS).start(1, FeatureLevel.INITIAL);
+        CompletableFuture<Void> reached = node.store.features().reached(FeatureLevel.V2);
+        assertFails(Reason.FEATURE_LEVEL, node.store.commit(put(USERS, "a", "1")));
+        node.await(node.store.finalizeUpgrade(true));
+        assertEquals(List.of(), node.shardRows());
+        assertFalse(reached.isDone());
+
+        node.await(node.store.finalizeUpgrade(false));
+        node.await(node.store.finalizeUpgrade(false));
+        assertTrue(reached.isDone());
+        assertEquals(List.of(FeatureLevel.V2), node.marks);
+        assertFalse(MetadataLayout.hasRows(node.disk, SHARDS));
+        commit(put(USERS, "a", "1"));
+        assertTrue(MetadataLayout.hasRows(node.disk, SHARDS));
+    }
+
+    @Test
+    void aRestartedNodeHasItsCopyButDoesNotTrustIt() {
+        commit(put(RULES, "a", "1"));
+        node = new StandaloneMetadata(node.disk, SHARDS);
+        assertEquals(Set.of("a"), node.store.local(RULES).keySet());
+        assertEquals(FeatureLevel.V2, node.store.features().current());
+        assertFails(Reason.UNAVAILABLE, node.store.get(RULES, "a"));
+
+        CompletableFuture<?> pending = node.store.get(USERS, "a");
+        node.store.close();
+        assertFails(Reason.UNAVAILABLE, pending);
+    }
+
+    /** The recovered shard may have reached the same revision with other rows. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 5})
+    void aCopyWithCommitsThatARecoveryLostIsReloaded(int laterCommits) {
+        commit(put(RULES, "kept", "1"));
+        StandaloneMetadata recovered = new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS);
+        copyShards(node, recovered);
+        commit(put(RULES, "lost", "1"));
+        commit(put(RULES, "kept", "lost"));
+        recovered.start(2, FeatureLevel.V2);
+        IntStream.range(0, laterCommits).forEach(_ -> recovered.await(recovered.store.commit(put(RULES, "kept", "2"))));
+        copyShards(recovered, node);
+
+        node = new StandaloneMetadata(node.disk, SHARDS).start(3, FeatureLevel.V2);
+        assertEquals(Set.of("kept"), node.store.local(RULES).keySet());
+        assertEquals(laterCommits == 0 ? "1" : "2", value(RULES, "kept"));
+    }
+
+    @Test
+    void rowsMoveToAnotherNumberOfShards() {
+        commit(put(RULES, "rule", "1"));
+        IntStream.range(0, 50).forEach(i -> commit(put(USERS, "u" + i, "v" + i)));
+        long revision = commit(put(USERS, "u7", "v7"));
+        StandaloneMetadata target = new StandaloneMetadata(StandaloneMetadata.emptyDisk(), 7);
+        MetadataResharder resharder = new MetadataResharder(7, key -> Shards.number(key, 7));
+        target.write(batch -> {
+            node.shardRows().forEach(row -> resharder.add(row.key(), row.value(), batch));
+            assertEquals(FeatureLevel.V2, resharder.finish(batch));
+        });
+
+        node = target.start(1, FeatureLevel.INITIAL);
+        assertEquals("1", value(RULES, "rule"));
+        IntStream.range(0, 50).forEach(i -> assertEquals("v" + i, value(USERS, "u" + i)));
+        assertEquals(50, node.await(node.store.count(USERS)));
+        assertTrue(commit(put(USERS, "u7", "x").ifRevision(revision)) > revision);
+    }
+
+    private static void copyShards(StandaloneMetadata from, StandaloneMetadata to) {
+        to.write(batch -> {
+            batch.deleteRange(MetadataLayout.SPACE, new byte[0], new byte[] {-1});
+            from.shardRows().forEach(row -> row.applyTo(batch, MetadataLayout.SPACE));
+        });
+    }
+
+    private List<String> scan(MetadataTable table, String prefix, int limit) {
+        List<String> keys = new ArrayList<>();
+        String after = "";
+        do {
+            MetadataStore.Page page = node.await(node.store.scan(table, prefix, after, limit));
+            assertTrue(page.rows().size() <= limit);
+            page.rows().forEach(row -> keys.add(row.key()));
+            after = page.next();
+        } while (!after.isEmpty());
+        return keys;
+    }
+
+    private static MetadataWrite put(MetadataTable table, String key, String value) {
+        return MetadataWrite.put(table, key, value.getBytes(UTF_8));
+    }
+
+    private long commit(MetadataWrite write) {
+        return node.await(node.store.commit(write)).revision();
+    }
+
+    private String value(MetadataTable table, String key) {
+        return node.await(node.store.get(table, key)).map(row -> new String(row.value(), UTF_8)).orElse("");
+    }
+
+    private void assertFails(Reason reason, CompletableFuture<?> call) {
+        CompletionException failure = assertThrows(CompletionException.class, () -> node.await(call));
+        assertTrue(MetadataException.is(failure, reason), failure.toString());
+    }
+}

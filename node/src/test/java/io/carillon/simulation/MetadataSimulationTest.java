@@ -1,0 +1,157 @@
+package io.carillon.simulation;
+
+import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import io.carillon.metadata.FeatureLevel;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.stream.LongStream;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataWrite;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.carillon.metadata.store.ReplicatedMetadata;
+import io.carillon.testing.Seeds;
+import java.util.Set;
+import io.carillon.shard.Shards;
+import java.util.stream.Stream;
+import java.util.stream.Gatherers;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.carillon.simulation.MetadataLoad.GLOBAL;
+import static io.carillon.simulation.MetadataLoad.SHARDED;
+
+/** The metadata store under faults. {@code -Dcarillon.seeds=100} runs more seeds. */
+class MetadataSimulationTest {
+    private static final byte[] VALUE = {'1'};
+
+    private Simulation simulation;
+
+    static LongStream seeds() {
+        return Seeds.range(1, Math.max(4, Long.getLong("carillon.seeds", 0)));
+    }
+
+    @AfterEach
+    void nothingFailed() {
+        assertEquals(List.of(), simulation.world().bad);
+        simulation.nodes().forEach(node -> assertEquals(0, node.failures()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noNodeTrustsARowFiveSecondsAfterItsReplacement(long seed) {
+        simulation = Simulation.ofSize(seed, seed % 2 == 0 ? 5 : 3);
+        MetadataLoad load = new MetadataLoad(simulation);
+        simulation.pass(1_000);
+        Chaos faults = simulation.faults();
+        faults.start();
+        simulation.pass(40_000);
+        load.stopWriting();
+        faults.stop();
+        simulation.pass(15_000);
+        simulation.await("all nodes agree", 60_000, load::hasConverged);
+        assertTrue(load.acknowledged() > 20, "acknowledged: " + load.acknowledged());
+    }
+
+    @Test
+    void aPartitionedNodeReloadsWhatTheChangeLogNoLongerHas() {
+        simulation = Simulation.ofSize(1, 3);
+        MetadataLoad load = new MetadataLoad(simulation);
+        simulation.pass(500);
+        assertEquals(List.of(), await(store(0).commit(MetadataWrite.put(GLOBAL, "revoked", VALUE))).laggingNodes());
+        assertTrue(store(2).local(GLOBAL).containsKey("revoked"));
+        for (int other : List.of(0, 1)) {
+            simulation.net().cut(2, other);
+            simulation.net().cut(other, 2);
+        }
+        simulation.pass(8_000);
+        load.stopWriting();
+        assertEquals(List.of("n2"), await(store(0).commit(MetadataWrite.delete(GLOBAL, "revoked"))).laggingNodes());
+        assertFails("no quorum", store(2).get(GLOBAL, "revoked"));
+        Stream<MetadataWrite> writes = IntStream.range(0, 4_200).mapToObj(i -> MetadataWrite.put(i < 1_200 ? GLOBAL : SHARDED, "row" + i, VALUE));
+        writes.gather(Gatherers.windowFixed(200)).forEach(some -> some.stream().map(store(0)::commit).toList().forEach(this::await));
+
+        simulation.net().heal();
+        simulation.await("it catches up", 30_000, load::hasConverged);
+        assertEquals(store(0).local(GLOBAL).keySet(), store(2).local(GLOBAL).keySet());
+    }
+
+    @Test
+    void aRestartedNodeCatchesUpBeforeItIsReady() {
+        simulation = Simulation.ofSize(1, 3);
+        await(store(0).commit(MetadataWrite.put(GLOBAL, "revoked", VALUE)));
+        SimNode node = simulation.nodes().get(2);
+        node.stop();
+        simulation.await("it stops", 20_000, () -> !node.isUp());
+        await(store(0).commit(MetadataWrite.delete(GLOBAL, "revoked")));
+
+        simulation.boot(node);
+        assertEquals(Set.of("revoked"), store(2).local(GLOBAL).keySet());
+        simulation.await("it is trusted", 20_000, () -> node.isReady() || store(2).isCurrent());
+        assertEquals(Set.of(), store(2).local(GLOBAL).keySet());
+    }
+
+    @Test
+    void aShardWithoutQuorumStaysReadableWhereItsRowsAre() {
+        simulation = Simulation.ofSize(3, 7);
+        String user = keyOfShard(0);
+        await(store(0).commitEach(List.of(MetadataWrite.put(GLOBAL, "token", VALUE), MetadataWrite.put(SHARDED, user, VALUE))));
+        simulation.pass(1_000);
+        List<SimNode> dead = simulation.nodes().stream().filter(node -> node.holds(0)).limit(2).toList();
+        int live = IntStream.range(0, NodeSettings.SHARDS).filter(shard -> !dead.stream().allMatch(node -> node.holds(shard))).findFirst().orElseThrow();
+        dead.forEach(SimNode::crash);
+        simulation.pass(10_000);
+
+        for (SimNode node : simulation.nodes().stream().filter(SimNode::isUp).toList()) {
+            MetadataStore store = store(node.number);
+            assertTrue(store.isCurrent(SHARDED, user));
+            assertTrue(await(store.get(GLOBAL, "token")).isPresent());
+            await(store.commit(MetadataWrite.put(SHARDED, keyOfShard(live), VALUE)));
+            if (node.holds(0)) {
+                assertTrue(await(store.get(SHARDED, user)).isPresent());
+                assertFails("shard 0 has no quorum", store.commit(MetadataWrite.delete(GLOBAL, "token")));
+            }
+        }
+    }
+
+    @Test
+    void finalizingNeedsAllNodesAndReachesLaterOnes() {
+        simulation = new Simulation(1, 4);
+        simulation.world().initialFeatureLevel = FeatureLevel.INITIAL;
+        simulation.found();
+        simulation.world().initialFeatureLevel = FeatureLevel.LATEST;
+        SimNode down = simulation.nodes().get(2);
+        down.crash();
+        simulation.pass(8_000);
+        assertFails("node n2 is down", store(0).finalizeUpgrade(false));
+        simulation.boot(down);
+        simulation.await("it is back", 20_000, simulation::areUpReady);
+        assertFails("carillonctl cluster finalize", store(2).commit(MetadataWrite.put(GLOBAL, "a", VALUE)));
+
+        assertEquals(List.of(), await(store(0).finalizeUpgrade(false)));
+        simulation.boot(simulation.nodes().get(3));
+        simulation.await("the new node is ready", 30_000, simulation::areUpReady);
+        IntStream.range(0, 4).forEach(node -> assertEquals(FeatureLevel.LATEST, store(node).features().current()));
+    }
+
+    private static String keyOfShard(int shard) {
+        return IntStream.range(0, 100).mapToObj(i -> "u" + i).filter(key -> Shards.number(key, NodeSettings.SHARDS) == shard).findFirst().orElseThrow();
+    }
+
+    private ReplicatedMetadata store(int node) {
+        return simulation.nodes().get(node).running().metadata;
+    }
+
+    private <T> T await(CompletableFuture<T> call) {
+        simulation.await("the call completes", 11_000, call::isDone);
+        return call.join();
+    }
+
+    private void assertFails(String cause, CompletableFuture<?> call) {
+        String message = assertThrows(CompletionException.class, () -> await(call)).getMessage();
+        assertTrue(message.contains(cause), message);
+    }
+}
