@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.api.v1.AddBanRequest;
 import io.carillon.api.v1.AwaitSyncRequest;
 import io.carillon.api.v1.BackupProgress;
 import io.carillon.api.v1.BackupRequest;
+import io.carillon.api.v1.Ban;
+import io.carillon.api.v1.ListBansRequest;
 import io.carillon.api.v1.SyncProgress;
 import io.carillon.e2e.broker.Names;
 import io.carillon.e2e.client.Message;
@@ -60,6 +63,16 @@ final class RecoveryIT {
                 TestClient publisher = clients.connect(cluster.node(0));
                 retained.forEach(publisher::publish);
                 publisher.disconnect();
+                try (AdminCalls calls = AdminCalls.of(cluster.node(0))) {
+                    calls.bans()
+                            .addBan(
+                                    AddBanRequest.newBuilder()
+                                            .setBan(
+                                                    Ban.newBuilder()
+                                                            .setKind(Ban.Kind.CLIENT)
+                                                            .setValue("rogue"))
+                                            .build());
+                }
                 recover(cluster);
                 restore(cluster);
             } catch (Throwable e) {
@@ -148,6 +161,12 @@ final class RecoveryIT {
     }
 
     private Set<Message> readAt(ClusterNode node) {
+        try (AdminCalls calls = AdminCalls.of(node)) {
+            assertEquals(
+                    1,
+                    calls.bans().listBans(ListBansRequest.getDefaultInstance()).getBansCount(),
+                    "bans in the metadata store");
+        }
         TestClient reader = clients.connect(node);
         reader.subscribe(topic + "/+", 1);
         Set<Message> found = Set.copyOf(reader.receive(COUNT));

@@ -1,18 +1,20 @@
 package io.carillon.simulation;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.metadata.MetadataRow;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 import io.carillon.metadata.MetadataWrite;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
 /**
  * Increments counters by compare-and-set through random nodes, and reads them through a cache on
  * every node, as logins do. No increment may be acknowledged twice or lost, and no node may trust a
@@ -27,7 +29,8 @@ final class MetadataLoad {
     private final World world;
     private final List<SimNode> nodes;
     private final List<Counter> counters;
-    private final Map<String, Map<String, CompletableFuture<Optional<MetadataRow>>>> caches = new HashMap<>();
+    private final Map<String, Map<String, CompletableFuture<Optional<MetadataRow>>>> caches =
+            new HashMap<>();
     private boolean writing = true;
 
     private static final class Counter {
@@ -47,7 +50,10 @@ final class MetadataLoad {
     MetadataLoad(Simulation simulation) {
         world = simulation.world();
         nodes = simulation.nodes();
-        counters = IntStream.range(0, 6).mapToObj(i -> new Counter(i < 2 ? GLOBAL : SHARDED, "k" + i)).toList();
+        counters =
+                IntStream.range(0, 6)
+                        .mapToObj(i -> new Counter(i < 2 ? GLOBAL : SHARDED, "k" + i))
+                        .toList();
         tick();
     }
 
@@ -61,10 +67,16 @@ final class MetadataLoad {
 
     /** Whether all nodes are current and agree. */
     boolean hasConverged() {
-        return counters.stream().allMatch(counter -> {
-            List<Optional<Long>> values = nodes.stream().map(node -> trusted(node, counter)).distinct().toList();
-            return values.size() == 1 && values.getFirst().isPresent();
-        });
+        return counters.stream()
+                .allMatch(
+                        counter -> {
+                            List<Optional<Long>> values =
+                                    nodes.stream()
+                                            .map(node -> trusted(node, counter))
+                                            .distinct()
+                                            .toList();
+                            return values.size() == 1 && values.getFirst().isPresent();
+                        });
     }
 
     private void tick() {
@@ -75,18 +87,38 @@ final class MetadataLoad {
         }
         for (SimNode node : nodes) {
             for (Counter counter : counters) {
-                trusted(node, counter).filter(value -> value < counter.floor)
-                        .ifPresent(value -> world.bad("%s trusts %s=%d, replaced by %d".formatted(node, counter.key, value, counter.floor)));
+                trusted(node, counter)
+                        .filter(value -> value < counter.floor)
+                        .ifPresent(
+                                value ->
+                                        world.bad(
+                                                "%s trusts %s=%d, replaced by %d"
+                                                        .formatted(
+                                                                node,
+                                                                counter.key,
+                                                                value,
+                                                                counter.floor)));
             }
         }
     }
 
     private void increment(MetadataStore store, Counter counter) {
-        var _ = store.get(counter.table, counter.key).thenCompose(row -> {
-            long next = value(row) + 1;
-            MetadataWrite write = MetadataWrite.put(counter.table, counter.key, Long.toString(next).getBytes(UTF_8));
-            return store.commit(write.ifRevision(row.map(MetadataRow::revision).orElse(MetadataWrite.ABSENT))).thenRun(() -> acknowledge(counter, next));
-        });
+        var _ =
+                store.get(counter.table, counter.key)
+                        .thenCompose(
+                                row -> {
+                                    long next = value(row) + 1;
+                                    MetadataWrite write =
+                                            MetadataWrite.put(
+                                                    counter.table,
+                                                    counter.key,
+                                                    Long.toString(next).getBytes(UTF_8));
+                                    return store.commit(
+                                                    write.ifRevision(
+                                                            row.map(MetadataRow::revision)
+                                                                    .orElse(MetadataWrite.ABSENT)))
+                                            .thenRun(() -> acknowledge(counter, next));
+                                });
     }
 
     private void acknowledge(Counter counter, long value) {
@@ -104,24 +136,33 @@ final class MetadataLoad {
         if (counter.table.isGlobal()) {
             return Optional.of(value(Optional.ofNullable(store.local(GLOBAL).get(counter.key))));
         }
-        var row = caches.computeIfAbsent(node.incarnationName(), _ -> newCache(store))
-                .compute(counter.key, (key, cached) -> cached == null || cached.isCompletedExceptionally() ? store.get(SHARDED, key) : cached);
+        var row =
+                caches.computeIfAbsent(node.incarnationName(), _ -> newCache(store))
+                        .compute(
+                                counter.key,
+                                (key, cached) ->
+                                        cached == null || cached.isCompletedExceptionally()
+                                                ? store.get(SHARDED, key)
+                                                : cached);
         return row.isDone() ? Optional.of(value(row.join())) : Optional.empty();
     }
 
-    private static Map<String, CompletableFuture<Optional<MetadataRow>>> newCache(MetadataStore store) {
+    private static Map<String, CompletableFuture<Optional<MetadataRow>>> newCache(
+            MetadataStore store) {
         Map<String, CompletableFuture<Optional<MetadataRow>>> cache = new HashMap<>();
-        store.watch(SHARDED, new MetadataStore.Watcher() {
-            @Override
-            public void changed(Set<String> keys) {
-                cache.keySet().removeAll(keys);
-            }
+        store.watch(
+                SHARDED,
+                new MetadataStore.Watcher() {
+                    @Override
+                    public void changed(Set<String> keys) {
+                        cache.keySet().removeAll(keys);
+                    }
 
-            @Override
-            public void reset() {
-                cache.clear();
-            }
-        });
+                    @Override
+                    public void reset() {
+                        cache.clear();
+                    }
+                });
         return cache;
     }
 

@@ -1,28 +1,29 @@
 package io.carillon.simulation;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import io.carillon.metadata.FeatureLevel;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.stream.LongStream;
-import io.carillon.metadata.MetadataStore;
-import io.carillon.metadata.MetadataWrite;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.carillon.metadata.store.ReplicatedMetadata;
-import io.carillon.testing.Seeds;
-import java.util.Set;
-import io.carillon.shard.Shards;
-import java.util.stream.Stream;
-import java.util.stream.Gatherers;
-import org.junit.jupiter.api.Test;
+import static io.carillon.simulation.MetadataLoad.GLOBAL;
+import static io.carillon.simulation.MetadataLoad.SHARDED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.carillon.simulation.MetadataLoad.GLOBAL;
-import static io.carillon.simulation.MetadataLoad.SHARDED;
+
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataWrite;
+import io.carillon.metadata.store.ReplicatedMetadata;
+import io.carillon.shard.Shards;
+import io.carillon.testing.Seeds;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The metadata store under faults. {@code -Dcarillon.seeds=100} runs more seeds. */
 class MetadataSimulationTest {
@@ -61,7 +62,9 @@ class MetadataSimulationTest {
         simulation = Simulation.ofSize(1, 3);
         MetadataLoad load = new MetadataLoad(simulation);
         simulation.pass(500);
-        assertEquals(List.of(), await(store(0).commit(MetadataWrite.put(GLOBAL, "revoked", VALUE))).laggingNodes());
+        assertEquals(
+                List.of(),
+                await(store(0).commit(MetadataWrite.put(GLOBAL, "revoked", VALUE))).laggingNodes());
         assertTrue(store(2).local(GLOBAL).containsKey("revoked"));
         for (int other : List.of(0, 1)) {
             simulation.net().cut(2, other);
@@ -69,10 +72,18 @@ class MetadataSimulationTest {
         }
         simulation.pass(8_000);
         load.stopWriting();
-        assertEquals(List.of("n2"), await(store(0).commit(MetadataWrite.delete(GLOBAL, "revoked"))).laggingNodes());
+        assertEquals(
+                List.of("n2"),
+                await(store(0).commit(MetadataWrite.delete(GLOBAL, "revoked"))).laggingNodes());
         assertFails("no quorum", store(2).get(GLOBAL, "revoked"));
-        Stream<MetadataWrite> writes = IntStream.range(0, 4_200).mapToObj(i -> MetadataWrite.put(i < 1_200 ? GLOBAL : SHARDED, "row" + i, VALUE));
-        writes.gather(Gatherers.windowFixed(200)).forEach(some -> some.stream().map(store(0)::commit).toList().forEach(this::await));
+        Stream<MetadataWrite> writes =
+                IntStream.range(0, 4_200)
+                        .mapToObj(
+                                i ->
+                                        MetadataWrite.put(
+                                                i < 1_200 ? GLOBAL : SHARDED, "row" + i, VALUE));
+        writes.gather(Gatherers.windowFixed(200))
+                .forEach(some -> some.stream().map(store(0)::commit).toList().forEach(this::await));
 
         simulation.net().heal();
         simulation.await("it catches up", 30_000, load::hasConverged);
@@ -98,10 +109,19 @@ class MetadataSimulationTest {
     void aShardWithoutQuorumStaysReadableWhereItsRowsAre() {
         simulation = Simulation.ofSize(3, 7);
         String user = keyOfShard(0);
-        await(store(0).commitEach(List.of(MetadataWrite.put(GLOBAL, "token", VALUE), MetadataWrite.put(SHARDED, user, VALUE))));
+        await(
+                store(0).commitEach(
+                                List.of(
+                                        MetadataWrite.put(GLOBAL, "token", VALUE),
+                                        MetadataWrite.put(SHARDED, user, VALUE))));
         simulation.pass(1_000);
-        List<SimNode> dead = simulation.nodes().stream().filter(node -> node.holds(0)).limit(2).toList();
-        int live = IntStream.range(0, NodeSettings.SHARDS).filter(shard -> !dead.stream().allMatch(node -> node.holds(shard))).findFirst().orElseThrow();
+        List<SimNode> dead =
+                simulation.nodes().stream().filter(node -> node.holds(0)).limit(2).toList();
+        int live =
+                IntStream.range(0, NodeSettings.SHARDS)
+                        .filter(shard -> !dead.stream().allMatch(node -> node.holds(shard)))
+                        .findFirst()
+                        .orElseThrow();
         dead.forEach(SimNode::crash);
         simulation.pass(10_000);
 
@@ -112,7 +132,9 @@ class MetadataSimulationTest {
             await(store.commit(MetadataWrite.put(SHARDED, keyOfShard(live), VALUE)));
             if (node.holds(0)) {
                 assertTrue(await(store.get(SHARDED, user)).isPresent());
-                assertFails("shard 0 has no quorum", store.commit(MetadataWrite.delete(GLOBAL, "token")));
+                assertFails(
+                        "shard 0 has no quorum",
+                        store.commit(MetadataWrite.delete(GLOBAL, "token")));
             }
         }
     }
@@ -129,16 +151,26 @@ class MetadataSimulationTest {
         assertFails("node n2 is down", store(0).finalizeUpgrade(false));
         simulation.boot(down);
         simulation.await("it is back", 20_000, simulation::areUpReady);
-        assertFails("carillonctl cluster finalize", store(2).commit(MetadataWrite.put(GLOBAL, "a", VALUE)));
+        assertFails(
+                "carillonctl cluster finalize",
+                store(2).commit(MetadataWrite.put(GLOBAL, "a", VALUE)));
 
         assertEquals(List.of(), await(store(0).finalizeUpgrade(false)));
         simulation.boot(simulation.nodes().get(3));
         simulation.await("the new node is ready", 30_000, simulation::areUpReady);
-        IntStream.range(0, 4).forEach(node -> assertEquals(FeatureLevel.LATEST, store(node).features().current()));
+        IntStream.range(0, 4)
+                .forEach(
+                        node ->
+                                assertEquals(
+                                        FeatureLevel.LATEST, store(node).features().current()));
     }
 
     private static String keyOfShard(int shard) {
-        return IntStream.range(0, 100).mapToObj(i -> "u" + i).filter(key -> Shards.number(key, NodeSettings.SHARDS) == shard).findFirst().orElseThrow();
+        return IntStream.range(0, 100)
+                .mapToObj(i -> "u" + i)
+                .filter(key -> Shards.number(key, NodeSettings.SHARDS) == shard)
+                .findFirst()
+                .orElseThrow();
     }
 
     private ReplicatedMetadata store(int node) {

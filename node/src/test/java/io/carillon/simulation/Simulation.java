@@ -82,11 +82,11 @@ final class Simulation {
     }
 
     /** All kinds of faults, for a test that brings its own load. */
-Chaos faults() {
-return new Chaos(world, net, membership, nodes, Chaos.Strength.ALL);
-}
+    Chaos faults() {
+        return new Chaos(world, net, membership, nodes, Chaos.Strength.ALL);
+    }
 
-World world() {
+    World world() {
         return world;
     }
 

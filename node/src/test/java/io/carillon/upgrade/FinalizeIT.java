@@ -1,27 +1,28 @@
 package io.carillon.upgrade;
 
-import io.carillon.api.v1.AddBanRequest;
-import io.carillon.api.v1.AddUserRequest;
-import io.carillon.testing.AdminCalls;
-import io.carillon.testing.BrokerProcess;
-import com.google.protobuf.ByteString;
-import io.carillon.api.v1.FinalizeUpgradeRequest;
-import java.io.IOException;
-import io.carillon.api.v1.LiftBanRequest;
-import java.nio.file.Path;
-import io.carillon.mqtt.packet.ReasonCode;
-import io.grpc.StatusRuntimeException;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.carillon.testing.WithOwnNodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.carillon.testing.Release;
-import io.carillon.testing.cluster.ClusterNode;
+
+import com.google.protobuf.ByteString;
+import io.carillon.api.v1.AddBanRequest;
+import io.carillon.api.v1.AddUserRequest;
 import io.carillon.api.v1.Ban;
+import io.carillon.api.v1.FinalizeUpgradeRequest;
+import io.carillon.api.v1.LiftBanRequest;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.testing.AdminCalls;
+import io.carillon.testing.BrokerProcess;
+import io.carillon.testing.Release;
+import io.carillon.testing.WithOwnNodes;
+import io.carillon.testing.cluster.ClusterNode;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades the data of the last release without feature levels, rolls back, and finalizes. */
 @WithOwnNodes
@@ -61,10 +62,30 @@ final class FinalizeIT {
         nodes.awaitCalm();
         SinkBacklogs.findDelivered(nodes, SinkBacklogs.PARALLEL);
         try (AdminCalls upgraded = AdminCalls.of(nodes.node(0))) {
-            String refusal = assertThrows(StatusRuntimeException.class, () -> upgraded.cluster().finalizeUpgrade(FinalizeUpgradeRequest.getDefaultInstance())).getMessage();
+            String refusal =
+                    assertThrows(
+                                    StatusRuntimeException.class,
+                                    () ->
+                                            upgraded.cluster()
+                                                    .finalizeUpgrade(
+                                                            FinalizeUpgradeRequest
+                                                                    .getDefaultInstance()))
+                            .getMessage();
             assertTrue(refusal.contains("node node-3 runs an older release"), refusal);
-            upgraded.users().addUser(AddUserRequest.newBuilder().setName(ADDED).setPassword(ByteString.copyFromUtf8(Logins.PASSWORD)).build());
-            upgraded.bans().addBan(AddBanRequest.newBuilder().setBan(Ban.newBuilder().setKind(Ban.Kind.CLIENT).setValue(ADDED)).build());
+            upgraded.users()
+                    .addUser(
+                            AddUserRequest.newBuilder()
+                                    .setName(ADDED)
+                                    .setPassword(ByteString.copyFromUtf8(Logins.PASSWORD))
+                                    .build());
+            upgraded.bans()
+                    .addBan(
+                            AddBanRequest.newBuilder()
+                                    .setBan(
+                                            Ban.newBuilder()
+                                                    .setKind(Ban.Kind.CLIENT)
+                                                    .setValue(ADDED))
+                                    .build());
         }
         nodes.restart(0, older);
         findOnEveryNode(nodes);
@@ -73,7 +94,14 @@ final class FinalizeIT {
         nodes.restart(0, BrokerProcess.LAUNCHER);
         finalizeUpgrade(nodes);
         findOnEveryNode(nodes);
-        nodes.ask(admin -> admin.bans().liftBan(LiftBanRequest.newBuilder().setKind(Ban.Kind.CLIENT).setValue(ADDED).build()));
+        nodes.ask(
+                admin ->
+                        admin.bans()
+                                .liftBan(
+                                        LiftBanRequest.newBuilder()
+                                                .setKind(Ban.Kind.CLIENT)
+                                                .setValue(ADDED)
+                                                .build()));
         new Bans().find(nodes);
         new Logins().find(nodes);
         SinkBacklogs.findPaused(nodes);
@@ -93,14 +121,23 @@ final class FinalizeIT {
             nodes.connect(Login.ofOneConnection("own").as(ADDED, Logins.PASSWORD)).disconnect();
         }
         for (int node = 0; node < 3; node++) {
-            assertEquals(ReasonCode.BANNED, nodes.tryToConnect(Login.ofOneConnection(ADDED)).answer());
+            assertEquals(
+                    ReasonCode.BANNED, nodes.tryToConnect(Login.ofOneConnection(ADDED)).answer());
         }
         SinkBacklogs.findPositionsUnchanged(nodes);
     }
 
     private static void finalizeUpgrade(Nodes nodes) {
         assertEquals(1, nodes.node(0).metric("carillon_feature_level"));
-        assertEquals(2, nodes.ask(admin -> admin.cluster().finalizeUpgrade(FinalizeUpgradeRequest.getDefaultInstance())).getFeatureLevel());
+        assertEquals(
+                2,
+                nodes.ask(
+                                admin ->
+                                        admin.cluster()
+                                                .finalizeUpgrade(
+                                                        FinalizeUpgradeRequest
+                                                                .getDefaultInstance()))
+                        .getFeatureLevel());
         for (int node = 0; node < nodes.dataDirs().size(); node++) {
             nodes.node(node).awaitOutput("bans to the metadata store");
             assertEquals(2, nodes.node(node).metric("carillon_feature_level"));
@@ -112,6 +149,8 @@ final class FinalizeIT {
         node.exchangeProgram(older);
         node.launch();
         assertNotEquals(0, node.process().awaitExit());
-        assertTrue(node.output().contains("finalized at feature level 2 by a newer release"), node.output());
+        assertTrue(
+                node.output().contains("finalized at feature level 2 by a newer release"),
+                node.output());
     }
 }

@@ -116,18 +116,18 @@ final class Nodes implements AutoCloseable {
     }
 
     ClusterNode node(int number) {
-return cluster.node(number);
-}
+        return cluster.node(number);
+    }
 
-/** Restarts one node with another release, as a rolling upgrade does. */
-void restart(int number, Path program) {
-closeClients();
-node(number).terminate();
-node(number).exchangeProgram(program);
-cluster.start();
-}
+    /** Restarts one node with another release, as a rolling upgrade does. */
+    void restart(int number, Path program) {
+        closeClients();
+        node(number).terminate();
+        node(number).exchangeProgram(program);
+        cluster.start();
+    }
 
-SinkEndpoint sinkTarget() {
+    SinkEndpoint sinkTarget() {
         return sinkTarget;
     }
 

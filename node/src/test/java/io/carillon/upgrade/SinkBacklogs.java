@@ -72,31 +72,36 @@ final class SinkBacklogs implements Part {
 
     @Override
     public void find(Nodes nodes) throws IOException {
-findPaused(nodes);
-findDelivered(nodes, PARALLEL);
-}
+        findPaused(nodes);
+        findDelivered(nodes, PARALLEL);
+    }
 
-static void findPaused(Nodes nodes) throws IOException {
-awaitSink(nodes, PAUSED, status -> status.getState() == Sink.State.PAUSED);
-assertEquals(List.of(), nodes.sinkTarget().records(PAUSED));
-resume(nodes, PAUSED);
-findDelivered(nodes, PAUSED);
-}
+    static void findPaused(Nodes nodes) throws IOException {
+        awaitSink(nodes, PAUSED, status -> status.getState() == Sink.State.PAUSED);
+        assertEquals(List.of(), nodes.sinkTarget().records(PAUSED));
+        resume(nodes, PAUSED);
+        findDelivered(nodes, PAUSED);
+    }
 
-/** One sink has delivered everything and repeats nothing; the other holds its backlog. */
-static void findPositionsUnchanged(Nodes nodes) throws IOException {
-int backlog = Files.readAllLines(recordsFile(nodes, PAUSED)).size();
-awaitSink(nodes, PAUSED, status -> status.getState() == Sink.State.PAUSED && status.getWaitingMessages() == backlog);
-awaitSink(nodes, PARALLEL, status -> status.getWaitingMessages() == 0);
-SINKS.forEach(sink -> assertEquals(List.of(), nodes.sinkTarget().records(sink)));
-}
+    /** One sink has delivered everything and repeats nothing; the other holds its backlog. */
+    static void findPositionsUnchanged(Nodes nodes) throws IOException {
+        int backlog = Files.readAllLines(recordsFile(nodes, PAUSED)).size();
+        awaitSink(
+                nodes,
+                PAUSED,
+                status ->
+                        status.getState() == Sink.State.PAUSED
+                                && status.getWaitingMessages() == backlog);
+        awaitSink(nodes, PARALLEL, status -> status.getWaitingMessages() == 0);
+        SINKS.forEach(sink -> assertEquals(List.of(), nodes.sinkTarget().records(sink)));
+    }
 
-static void findDelivered(Nodes nodes, String sink) throws IOException {
-List<String> expected = Files.readAllLines(recordsFile(nodes, sink));
-assertEquals(byTopic(expected), byTopic(awaitRecords(nodes, sink, expected.size())));
-awaitSink(nodes, sink, status -> status.getWaitingMessages() == 0);
-nodes.sinkTarget().clear(sink);
-}
+    static void findDelivered(Nodes nodes, String sink) throws IOException {
+        List<String> expected = Files.readAllLines(recordsFile(nodes, sink));
+        assertEquals(byTopic(expected), byTopic(awaitRecords(nodes, sink, expected.size())));
+        awaitSink(nodes, sink, status -> status.getWaitingMessages() == 0);
+        nodes.sinkTarget().clear(sink);
+    }
 
     /** Order is guaranteed only within a topic. */
     private static Map<String, List<String>> byTopic(List<String> records) {

@@ -36,11 +36,11 @@ final class SinkEndpoint implements AutoCloseable {
     }
 
     /** Forgets a sink's records, so that a redelivery shows. */
-synchronized void clear(String sink) {
-offered.remove("/" + sink);
-}
+    synchronized void clear(String sink) {
+        offered.remove("/" + sink);
+    }
 
-private synchronized void receive(HttpExchange exchange) throws IOException {
+    private synchronized void receive(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             if (!body.isEmpty()) {

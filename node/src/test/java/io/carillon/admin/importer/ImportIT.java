@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.carillon.api.cli.importer.Imported;
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
+import io.carillon.testing.RawConnection;
 import io.carillon.testing.WithOwnNodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("programs")
 @WithOwnNodes
 final class ImportIT {
+    private static final String RECEIPTS = "$carillon/imports/#";
+
     @TempDir Path source;
     @TempDir Path folder;
 
@@ -25,7 +29,9 @@ final class ImportIT {
         MosquittoState state = MosquittoState.write(source);
         String from = source.toString();
         Path data = folder.resolve("data");
-        try (BrokerProcess broker = BrokerProcess.start(data, "mqtt.queue.maxBytes=600KiB")) {
+        try (BrokerProcess broker =
+                BrokerProcess.start(
+                        data, "mqtt.queue.maxBytes=600KiB", "node.initialFeatureLevel=1")) {
             Carillonctl ctl = ctl(broker);
             ctl.expect(
                     "imported +session +4 ",
@@ -66,6 +72,21 @@ final class ImportIT {
             ctl.expect(3, "no durable session", "client", "show", "moved-old");
             assertFalse(ctl.run("retained", "list").contains("moved/"));
 
+            ctl.expect("carillon/imports/", "retained", "list", RECEIPTS);
+            ctl.expect("1 .all nodes support 2", "cluster", "status");
+            ctl.expect("can be raised to 2", "cluster", "finalize", "--dry-run");
+            ctl.expect("is now 2", "cluster", "finalize");
+            ctl.expect("is already 2", "cluster", "finalize");
+            Awaitility.await("the receipt moves to the metadata store")
+                    .atMost(RawConnection.DEADLINE)
+                    .until(
+                            () ->
+                                    !ctl.run("retained", "list", RECEIPTS)
+                                            .matches("(?s).*imports/\\w.*"));
+            ctl.expect("imported before", "import", "mosquitto", from);
+            ctl.expect("\\b1\\b", "retained", "purge", RECEIPTS, "--yes");
+            ctl.expect("imported +session +1 ", "import", "mosquitto", from, "--dry-run");
+
             importsFromEmqx(ctl);
         }
     }
@@ -81,6 +102,7 @@ final class ImportIT {
                 export);
         ctl.expect("emqx/large", "retained", "list");
         ctl.expect("198.51.100.0/24", "ban", "list");
+        ctl.expect("imported before", "import", "emqx", export);
     }
 
     private Carillonctl ctl(BrokerProcess broker) {

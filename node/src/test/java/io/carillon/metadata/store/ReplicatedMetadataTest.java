@@ -1,36 +1,39 @@
 package io.carillon.metadata.store;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import io.carillon.metadata.FeatureLevel;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.carillon.metadata.MetadataException;
-import io.carillon.metadata.MetadataRow;
-import io.carillon.metadata.MetadataStore;
-import io.carillon.metadata.MetadataTable;
-import io.carillon.metadata.MetadataWrite;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Set;
-import io.carillon.shard.Shards;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.metadata.FeatureLevel;
+import io.carillon.metadata.MetadataException;
 import io.carillon.metadata.MetadataException.Reason;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.metadata.MetadataStore;
+import io.carillon.metadata.MetadataTable;
+import io.carillon.metadata.MetadataWrite;
+import io.carillon.shard.Shards;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReplicatedMetadataTest {
     private static final int SHARDS = 4;
     private static final MetadataTable RULES = MetadataTable.global("rules");
     private static final MetadataTable USERS = MetadataTable.sharded("users");
 
-    private StandaloneMetadata node = new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS).start(1, FeatureLevel.V2);
+    private StandaloneMetadata node =
+            new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS)
+                    .start(1, FeatureLevel.V2);
 
     static Stream<MetadataTable> tables() {
         return Stream.of(RULES, USERS);
@@ -42,7 +45,9 @@ final class ReplicatedMetadataTest {
         long first = commit(put(table, "a", "1").ifAbsent());
         assertFails(Reason.CONFLICT, node.store.commit(put(table, "a", "2").ifAbsent()));
         long second = commit(put(table, "a", "3").ifRevision(first));
-        assertFails(Reason.CONFLICT, node.store.commit(MetadataWrite.delete(table, "a").ifRevision(first)));
+        assertFails(
+                Reason.CONFLICT,
+                node.store.commit(MetadataWrite.delete(table, "a").ifRevision(first)));
         assertEquals("3", value(table, "a"));
 
         commit(MetadataWrite.delete(table, "a").ifRevision(second));
@@ -56,10 +61,14 @@ final class ReplicatedMetadataTest {
         commit(put(RULES, "a", "1"));
         List<Set<String>> seen = new ArrayList<>();
         node.store.watch(RULES, seen::add);
-        assertFails(Reason.CONFLICT, node.store.commit(List.of(put(RULES, "x", "1"), put(RULES, "a", "2").ifAbsent())));
+        assertFails(
+                Reason.CONFLICT,
+                node.store.commit(List.of(put(RULES, "x", "1"), put(RULES, "a", "2").ifAbsent())));
         List<MetadataWrite> batch = List.of(put(RULES, "b", "1"), MetadataWrite.delete(RULES, "a"));
 
-        assertEquals(List.of(Set.of("a"), Set.of("a", "b")), node.await(node.store.commit(batch).thenApply(_ -> List.copyOf(seen))));
+        assertEquals(
+                List.of(Set.of("a"), Set.of("a", "b")),
+                node.await(node.store.commit(batch).thenApply(_ -> List.copyOf(seen))));
         assertEquals(Set.of("b"), node.store.local(RULES).keySet());
         assertEquals(1, node.await(node.store.count(RULES)));
     }
@@ -67,8 +76,13 @@ final class ReplicatedMetadataTest {
     @ParameterizedTest
     @MethodSource("tables")
     void independentWritesAreCheckedInOrder(MetadataTable table) {
-        List<MetadataWrite> writes = IntStream.range(0, 6_000).mapToObj(i -> put(table, "k" + i / 2, "v" + i).ifAbsent()).toList();
-        assertEquals(IntStream.range(0, 6_000).mapToObj(i -> i % 2 == 0).toList(), node.await(node.store.commitEach(writes)));
+        List<MetadataWrite> writes =
+                IntStream.range(0, 6_000)
+                        .mapToObj(i -> put(table, "k" + i / 2, "v" + i).ifAbsent())
+                        .toList();
+        assertEquals(
+                IntStream.range(0, 6_000).mapToObj(i -> i % 2 == 0).toList(),
+                node.await(node.store.commitEach(writes)));
         assertEquals(3_000, node.await(node.store.count(table)));
         assertEquals("v14", value(table, "k7"));
     }
@@ -76,9 +90,16 @@ final class ReplicatedMetadataTest {
     @ParameterizedTest
     @MethodSource("tables")
     void scansReturnEachRowOnceInOrder(MetadataTable table) {
-        List<String> keys = Stream.concat(Stream.of("a", "k", "k\0", "k\uFFFD", "k😀", "l"), IntStream.range(0, 200).mapToObj(i -> "k" + i)).sorted(MetadataRow.KEY_ORDER).toList();
+        List<String> keys =
+                Stream.concat(
+                                Stream.of("a", "k", "k\0", "k\uFFFD", "k😀", "l"),
+                                IntStream.range(0, 200).mapToObj(i -> "k" + i))
+                        .sorted(MetadataRow.KEY_ORDER)
+                        .toList();
         // Large rows end each shard's page at a different key.
-        node.await(node.store.commitEach(keys.stream().map(key -> put(table, key, "x".repeat(20_000))).toList()));
+        node.await(
+                node.store.commitEach(
+                        keys.stream().map(key -> put(table, key, "x".repeat(20_000))).toList()));
         commit(put(new MetadataTable(table.name() + "2", table.isGlobal()), "k", "other table"));
 
         for (int limit : List.of(1, 7, 5_000)) {
@@ -92,13 +113,23 @@ final class ReplicatedMetadataTest {
     void rejectsWhatExceedsALimit() {
         assertThrows(MetadataException.class, () -> put(USERS, "", "x"));
         assertThrows(MetadataException.class, () -> put(USERS, "\uD800", "x"));
-        assertFails(Reason.INVALID, node.store.commit(List.of(put(USERS, "a", "1"), put(USERS, "b", "1"))));
+        assertFails(
+                Reason.INVALID,
+                node.store.commit(List.of(put(USERS, "a", "1"), put(USERS, "b", "1"))));
         String large = "x".repeat(MetadataWrite.VALUE_BYTES_MAX);
         assertThrows(MetadataException.class, () -> put(USERS, "a", large + "x"));
-        assertFails(Reason.INVALID, node.store.commit(List.of(put(RULES, "a", large), put(RULES, "b", large))));
+        assertFails(
+                Reason.INVALID,
+                node.store.commit(List.of(put(RULES, "a", large), put(RULES, "b", large))));
 
-        byte[] almostFull = new MetadataLayout.Totals(MetadataTable.GLOBAL_ROWS_MAX - 1, 0).toBytes();
-        node.write(batch -> batch.put(MetadataLayout.SPACE, MetadataLayout.stored(0, MetadataLayout.totalsKey(RULES)), almostFull));
+        byte[] almostFull =
+                new MetadataLayout.Totals(MetadataTable.GLOBAL_ROWS_MAX - 1, 0).toBytes();
+        node.write(
+                batch ->
+                        batch.put(
+                                MetadataLayout.SPACE,
+                                MetadataLayout.stored(0, MetadataLayout.totalsKey(RULES)),
+                                almostFull));
         commit(put(RULES, "a", "1"));
         assertFails(Reason.FULL, node.store.commit(put(RULES, "b", "1")));
         commit(put(RULES, "a", "2"));
@@ -106,7 +137,9 @@ final class ReplicatedMetadataTest {
 
     @Test
     void writesNothingUntilFinalized() {
-        node = new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS).start(1, FeatureLevel.INITIAL);
+        node =
+                new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS)
+                        .start(1, FeatureLevel.INITIAL);
         CompletableFuture<Void> reached = node.store.features().reached(FeatureLevel.V2);
         assertFails(Reason.FEATURE_LEVEL, node.store.commit(put(USERS, "a", "1")));
         node.await(node.store.finalizeUpgrade(true));
@@ -140,12 +173,14 @@ final class ReplicatedMetadataTest {
     @ValueSource(ints = {0, 2, 5})
     void aCopyWithCommitsThatARecoveryLostIsReloaded(int laterCommits) {
         commit(put(RULES, "kept", "1"));
-        StandaloneMetadata recovered = new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS);
+        StandaloneMetadata recovered =
+                new StandaloneMetadata(StandaloneMetadata.emptyDisk(), SHARDS);
         copyShards(node, recovered);
         commit(put(RULES, "lost", "1"));
         commit(put(RULES, "kept", "lost"));
         recovered.start(2, FeatureLevel.V2);
-        IntStream.range(0, laterCommits).forEach(_ -> recovered.await(recovered.store.commit(put(RULES, "kept", "2"))));
+        IntStream.range(0, laterCommits)
+                .forEach(_ -> recovered.await(recovered.store.commit(put(RULES, "kept", "2"))));
         copyShards(recovered, node);
 
         node = new StandaloneMetadata(node.disk, SHARDS).start(3, FeatureLevel.V2);
@@ -160,10 +195,11 @@ final class ReplicatedMetadataTest {
         long revision = commit(put(USERS, "u7", "v7"));
         StandaloneMetadata target = new StandaloneMetadata(StandaloneMetadata.emptyDisk(), 7);
         MetadataResharder resharder = new MetadataResharder(7, key -> Shards.number(key, 7));
-        target.write(batch -> {
-            node.shardRows().forEach(row -> resharder.add(row.key(), row.value(), batch));
-            assertEquals(FeatureLevel.V2, resharder.finish(batch));
-        });
+        target.write(
+                batch -> {
+                    node.shardRows().forEach(row -> resharder.add(row.key(), row.value(), batch));
+                    assertEquals(FeatureLevel.V2, resharder.finish(batch));
+                });
 
         node = target.start(1, FeatureLevel.INITIAL);
         assertEquals("1", value(RULES, "rule"));
@@ -173,10 +209,11 @@ final class ReplicatedMetadataTest {
     }
 
     private static void copyShards(StandaloneMetadata from, StandaloneMetadata to) {
-        to.write(batch -> {
-            batch.deleteRange(MetadataLayout.SPACE, new byte[0], new byte[] {-1});
-            from.shardRows().forEach(row -> row.applyTo(batch, MetadataLayout.SPACE));
-        });
+        to.write(
+                batch -> {
+                    batch.deleteRange(MetadataLayout.SPACE, new byte[0], new byte[] {-1});
+                    from.shardRows().forEach(row -> row.applyTo(batch, MetadataLayout.SPACE));
+                });
     }
 
     private List<String> scan(MetadataTable table, String prefix, int limit) {
@@ -200,11 +237,14 @@ final class ReplicatedMetadataTest {
     }
 
     private String value(MetadataTable table, String key) {
-        return node.await(node.store.get(table, key)).map(row -> new String(row.value(), UTF_8)).orElse("");
+        return node.await(node.store.get(table, key))
+                .map(row -> new String(row.value(), UTF_8))
+                .orElse("");
     }
 
     private void assertFails(Reason reason, CompletableFuture<?> call) {
-        CompletionException failure = assertThrows(CompletionException.class, () -> node.await(call));
+        CompletionException failure =
+                assertThrows(CompletionException.class, () -> node.await(call));
         assertTrue(MetadataException.is(failure, reason), failure.toString());
     }
 }

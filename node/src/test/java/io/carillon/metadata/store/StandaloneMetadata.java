@@ -1,20 +1,22 @@
 package io.carillon.metadata.store;
 
-import java.util.ArrayList;
-import io.carillon.storage.Batch;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import io.carillon.storage.Cursor;
-import io.carillon.cluster.FailureTimeout;
-import io.carillon.record.KeyValue;
-import java.util.List;
-import io.carillon.loop.ManualClock;
-import io.carillon.loop.ManualLoop;
-import io.carillon.storage.memory.MemoryStore;
-import io.carillon.shard.Shards;
-import io.carillon.storage.Space;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.cluster.FailureTimeout;
+import io.carillon.loop.ManualClock;
+import io.carillon.loop.ManualLoop;
+import io.carillon.record.KeyValue;
+import io.carillon.shard.Shards;
+import io.carillon.storage.Batch;
+import io.carillon.storage.Cursor;
+import io.carillon.storage.Space;
+import io.carillon.storage.memory.MemoryStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
 /** The real store of a standalone node, on a manual loop. */
 final class StandaloneMetadata {
     static final Space NODE = new Space("node");
@@ -27,7 +29,14 @@ final class StandaloneMetadata {
 
     StandaloneMetadata(MemoryStore disk, int shards) {
         this.disk = disk;
-        MetadataHost host = new MetadataHost(disk, loop, clock::millis, FailureTimeout.DEFAULT, shards, key -> Shards.number(key, shards));
+        MetadataHost host =
+                new MetadataHost(
+                        disk,
+                        loop,
+                        clock::millis,
+                        FailureTimeout.DEFAULT,
+                        shards,
+                        key -> Shards.number(key, shards));
         store = new ReplicatedMetadata(host, new LocalCopy(disk, NODE, marks::add));
     }
 
@@ -36,10 +45,24 @@ final class StandaloneMetadata {
     }
 
     StandaloneMetadata start(long epoch, int level) {
-        store.start((_, update) -> CompletableFuture.supplyAsync(() -> {
-            write(batch -> update.prepare(disk, epoch).forEach(row -> row.applyTo(batch, MetadataLayout.SPACE)));
-            return true;
-        }, loop), MetadataPeers.NONE, level);
+        store.start(
+                (_, update) ->
+                        CompletableFuture.supplyAsync(
+                                () -> {
+                                    write(
+                                            batch ->
+                                                    update.prepare(disk, epoch)
+                                                            .forEach(
+                                                                    row ->
+                                                                            row.applyTo(
+                                                                                    batch,
+                                                                                    MetadataLayout
+                                                                                            .SPACE)));
+                                    return true;
+                                },
+                                loop),
+                MetadataPeers.NONE,
+                level);
         await(store.caughtUp());
         return this;
     }
