@@ -90,11 +90,11 @@ final class MosquittoFileTest {
     void allMistakesAtOnce() {
         assertEquals(
                 """
-                acl, line 1: a line begins with user, topic or pattern, not with 'rules:'; if the\
+                acl, line 1: a line begins with user, topic or pattern, not with 'rules:'; the name of\
                  a YAML file must end in .yaml
                 acl, line 2: the user name is missing; write: user NAME
                 acl, line 3: the topic filter is missing; write: topic [read|write|readwrite|deny] FILTER
-                acl, line 4: access is read, write, readwrite or deny, not 'my'; before a topic with\
+                acl, line 4: access is read, write, readwrite or deny, not 'my';\
                  it is required before a topic with spaces
                 acl, line 6: '#' must be the last level and fill it: a#\
                 """,
