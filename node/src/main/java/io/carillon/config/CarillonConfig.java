@@ -261,7 +261,8 @@ public record CarillonConfig(
                 if (!known) {
                     warnings.add(
                             "auth.allowAnonymous is false and no authentication method is configured: no client can"
-                                    + " connect. Set auth.passwords, auth.jwt, auth.http or, on an mqtts or wss listener,"
+                                    + " connect unless users were added with carillonctl user add. Alternatively set"
+                                    + " auth.passwords, auth.jwt, auth.http or, on an mqtts or wss listener,"
                                     + " listeners.NAME.tls.clientAuth; or allow anonymous clients");
                 }
             }
@@ -269,7 +270,7 @@ public record CarillonConfig(
                 if (reachable && !known) {
                     warnings.add(
                             "auth.allowAnonymous is loopback and no authentication method is configured: only clients on"
-                                    + " this host can connect, regardless of the listeners' bind addresses");
+                                    + " this host can connect, unless users were added with carillonctl user add");
                 }
             }
             case TRUE -> {

@@ -208,7 +208,8 @@ final class ClusterConfigTest {
         assertEquals(
                 "option --set: cluster.tls.privateKey: no readable file at /no/such/file",
                 problems.get(0));
-        assertTrue(problems.get(1).startsWith("cluster.tls needs cluster.tls.authority: PEM"));
+        assertTrue(
+                problems.get(1).startsWith("cluster.tls needs cluster.tls.authority: Certificate"));
         assertEquals(
                 Optional.of(
                         new PeerTlsConfig(

@@ -32,7 +32,7 @@ final class SinkConfigTest {
             http:|  url: http://h|  array: true|  body: a ${topic} ~ line 7: sinks.s.http.body has to be JSON or one field
             http:|  url: http://h|  headers:|    A: a|    Authorization: x ~ line 8: sinks.s.http.headers.Authorization is a secret
             http:|  url: http://h|  headers: {Host: x} ~ is set by the sink itself
-            http:|  url: http://h|  array: true|  headers: {A: '${topic}'} ~ a request has many
+            http:|  url: http://h|  array: true|  headers: {A: '${topic}'} ~ a request contains many
             http: {url: 'ftp://h'} ~ is not a URL such as https://example.org/mqtt
             http: {url: 'http://h'}|tls: {enabled: true} ~ has to begin with https://
             postgres: {url: 'postgresql://u:hunter2@h/d'} ~ the URL contains a password
@@ -40,10 +40,10 @@ final class SinkConfigTest {
             postgres:|  url: postgresql://h/d|  columns:|    a: ${topic}|    b: ${payload..x} ~ line 8: sinks.s.postgres.columns.b:
             http: {url: 'http://${topic}/hunter2'} ~ needs one fixed host
             http: {url: 'http://h${topic}'} ~ needs one fixed host
-            http: {url: 'http://hunter2@h'} ~ no user before it
+            http: {url: 'http://hunter2@h'} ~ no user info
             http: {url: 'http://h/hunter2/${topic'} ~ the URL has a ${ without its }
             http: {url: 'http://h/a b?key=hunter2'} ~ is not a URL
-            http: {url: 'http://h/${topic}', array: true} ~ a request has many
+            http: {url: 'http://h/${topic}', array: true} ~ a request contains many
             postgres: {url: 'postgresql://u:hunter2/x@h/d'} ~ is not a URL
             postgres: {url: 'postgresql://h/d', keyColumns: id} ~ may only name columns that the sink fills
             postgres: {url: 'postgresql://h/d', timeZone: Berlin} ~ is not an IANA time zone

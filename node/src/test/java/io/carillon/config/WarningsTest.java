@@ -21,7 +21,7 @@ final class WarningsTest {
         "loopback, '[::]:0',    only clients on this host can connect",
         "loopback, '[::1]:0',   ''",
         "loopback, localhost:0, ''",
-        "true,     0.0.0.0:0,   whoever reaches the listeners",
+        "true,     0.0.0.0:0,   any client that reaches a listener",
         "true,     127.0.0.1:0, ''"
     })
     void ofAnonymousAccess(String policy, String bind, String words) throws ConfigException {

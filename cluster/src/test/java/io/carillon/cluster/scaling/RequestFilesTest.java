@@ -79,7 +79,7 @@ class RequestFilesTest {
         IOException e = assertThrows(IOException.class, () -> new RequestFiles(dir).read());
         assertEquals(
                 dir.resolve("gone")
-                        + ", line 2: invalid node name: 'node 5'; one name of a node a line",
+                        + ", line 2: invalid node name: 'node 5'; write one node name per line",
                 e.getMessage());
     }
 

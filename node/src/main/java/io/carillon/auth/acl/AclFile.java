@@ -57,7 +57,7 @@ public final class AclFile implements Authorizer {
     /** With {@code mosquittoSemantics}, a file in Mosquitto's format is evaluated as there. */
     public static AclFile open(Path path, boolean mosquittoSemantics) throws AclException {
         AclFile file = new AclFile(path, mosquittoSemantics);
-        LOG.info("access rules: {} of {}", file.rules.count(), path);
+        LOG.info("loaded {} ACL rules from {}", file.rules.count(), path);
         return file;
     }
 
@@ -73,10 +73,10 @@ public final class AclFile implements Authorizer {
             fingerprint = checksum(text);
             // Behind the rules: who sees this number gets answers by them.
             generation++;
-            LOG.info("access rules read anew: {} of {}", rules.count(), path);
+            LOG.info("reloaded {} ACL rules from {}", rules.count(), path);
             return null;
         } catch (AclException e) {
-            LOG.error("the old access rules stay in force: {}", e.getMessage());
+            LOG.error("cannot reload the ACL, keeping the previous rules: {}", e.getMessage());
             return e.getMessage();
         }
     }
@@ -142,11 +142,11 @@ public final class AclFile implements Authorizer {
         try {
             if (Files.size(path) > BYTES_MAX) {
                 throw new AclException(
-                        path + " is larger than 16 MiB; use groups, %u and %c to say it shorter");
+                        path + " is larger than 16 MiB; shorten it with groups, %u and %c");
             }
             return TextFile.read(path);
         } catch (NoSuchFileException e) {
-            throw new AclException("there is no file " + path + "; acl.file names it");
+            throw new AclException("there is no file " + path + "; check acl.file");
         } catch (CharacterCodingException e) {
             throw new AclException(path + " " + e.getMessage());
         } catch (IOException e) {

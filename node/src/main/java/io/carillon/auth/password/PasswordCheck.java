@@ -119,7 +119,7 @@ public final class PasswordCheck implements CredentialCheck {
                     ReasonCode.BAD_USER_NAME_OR_PASSWORD,
                     "wrong password of user "
                             + attempt.user()
-                            + ", the same as before: is there a device with an old one?");
+                            + ", the same as before: check for a device with an outdated password");
         }
         return failures.refusal(attempt);
     }
@@ -178,7 +178,6 @@ public final class PasswordCheck implements CredentialCheck {
         counts.busy().increment();
         return new Refused(
                 ReasonCode.SERVER_BUSY,
-                "more log-ins than this node can check: more processors or nodes help, or cheaper"
-                        + " hashes");
+                "too many logins for this node to verify: add CPU cores or nodes, or use cheaper hashes");
     }
 }

@@ -59,7 +59,7 @@ public final class PasswordFile implements UserSource {
         PasswordFile file = new PasswordFile(path);
         file.loaded = file.stamp();
         file.users = file.parse(file.read());
-        LOG.info("users: {} of {}", file.users.all().size(), path);
+        LOG.info("loaded {} users from {}", file.users.all().size(), path);
         return file;
     }
 
@@ -103,10 +103,12 @@ public final class PasswordFile implements UserSource {
             List<Object> stamp = stamp();
             use(parse(read()));
             loaded = stamp;
-            LOG.info("users read anew: {} of {}", users.all().size(), path);
+            LOG.info("reloaded {} users from {}", users.all().size(), path);
             return null;
         } catch (PasswordFileException e) {
-            LOG.error("the old users stay in force: {}", e.getMessage());
+            LOG.error(
+                    "cannot reload the password file, keeping the previous users: {}",
+                    e.getMessage());
             return e.getMessage();
         }
     }
@@ -257,7 +259,7 @@ public final class PasswordFile implements UserSource {
             return TextFile.read(path);
         } catch (NoSuchFileException e) {
             throw new PasswordFileException(
-                    "there is no file " + path + "; an empty one is enough to begin with");
+                    "there is no file " + path + "; create it, even if empty");
         } catch (AccessDeniedException e) {
             throw new PasswordFileException("the broker may not read " + path);
         } catch (CharacterCodingException e) {
@@ -302,7 +304,8 @@ public final class PasswordFile implements UserSource {
 
     private PasswordFileException notReplaced(IOException cause) {
         return new PasswordFileException(
-                "%s can't be replaced (%s): let the broker's user write to it and to its folder. Is it a mounted secret? Then change it where it comes from"
+                ("%s can't be replaced (%s): give the broker's user write access to it and its directory. If"
+                                + " it is a mounted secret, change it at its source")
                         .formatted(path, reason(cause)));
     }
 

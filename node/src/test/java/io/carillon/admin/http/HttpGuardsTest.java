@@ -270,7 +270,7 @@ final class HttpGuardsTest {
     @ParameterizedTest
     @CsvSource({
         "admin.http.bind=0.0.0.0:8480, without TLS",
-        "admin.http.bind=0.0.0.0:8480, none of them could log in",
+        "admin.http.bind=0.0.0.0:8480, no remote caller could authenticate",
         "admin.users=ana=admin, needs auth.passwords.file"
     })
     void nothingIsOpenByAccident(String setting, String cause) {

@@ -51,7 +51,7 @@ final class AclFileTest {
             assertNotNull(file.reload());
         }
         Files.delete(path);
-        assertEquals("there is no file " + path + "; acl.file names it", file.reload());
+        assertEquals("there is no file " + path + "; check acl.file", file.reload());
         assertTrue(mayPublish(file, "b"));
         assertEquals(1, file.generation());
     }

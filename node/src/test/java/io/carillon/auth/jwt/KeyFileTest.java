@@ -57,7 +57,7 @@ final class KeyFileTest {
     void aBinaryKeyIsToBeConverted() throws Exception {
         byte[] der = TokenIssuer.es256("k").key().toECKey().toPublicKey().getEncoded();
         String cause = refusal(Files.write(folder.resolve("key.der"), der));
-        assertTrue(cause.contains("key.der is binary, not PEM: convert it"), cause);
+        assertTrue(cause.contains("key.der is binary, not PEM: convert a certificate"), cause);
     }
 
     private static String refusal(Path file) {

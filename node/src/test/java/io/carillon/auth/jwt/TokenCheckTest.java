@@ -146,7 +146,7 @@ final class TokenCheckTest {
                 wrong("sub is not text", c -> c.subject(" ")),
                 wrong("for client id c-2", c -> c.claim("client_id", "c-2")),
                 wrong("for client id null", c -> c.claim("client_id", null)),
-                wrong("realm.roles holds", c -> c.claim("realm", Map.of("roles", List.of(1)))),
+                wrong("realm.roles contains", c -> c.claim("realm", Map.of("roles", List.of(1)))),
                 wrong("invalid topic filter", c -> c.claim("https://example.org/publish", "a#")));
     }
 

@@ -94,7 +94,7 @@ final class PasswordHashTest {
         String message =
                 assertThrows(PasswordFileException.class, () -> PasswordHash.parse(text))
                         .getMessage();
-        assertTrue(message.contains(" may be "), message);
+        assertTrue(message.matches(".*, but (must be|the limit is) .*"), message);
     }
 
     /** Mosquitto's takes 46 MiB, also on small machines; by itself if need be. */

@@ -105,7 +105,8 @@ final class UserCommandTest {
         two.addNodesBuilder().setNode("n2").setError("it is away");
         node.answer = two.build();
         type("pencil\r\n");
-        assertEquals("1 Not on only n2: it is away\nUser ann is added at 1 nodes.\n", run("add"));
+        assertEquals(
+                "1 Failed on n2: it is away\nUser ann is added on only 1 nodes.\n", run("add"));
         assertEquals(List.of("pencil"), node.passwords);
     }
 

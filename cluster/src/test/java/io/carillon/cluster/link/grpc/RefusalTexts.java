@@ -23,7 +23,7 @@ final class RefusalTexts extends AppenderBase<ILoggingEvent> implements AutoClos
 
     /** The next line that says so. */
     String next() throws InterruptedException {
-        return next("refuse");
+        return next("rejected");
     }
 
     /** The next line that has the word in it. */

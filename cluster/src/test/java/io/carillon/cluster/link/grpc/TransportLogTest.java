@@ -18,7 +18,7 @@ class TransportLogTest {
             failure.setThrown(new IOException("outer", new IOException("bad certificate")));
             log.publish(failure);
             log.publish(failure);
-            assertTrue(texts.next("understood").endsWith("bad certificate"));
+            assertTrue(texts.next("cluster.peerBind failed").endsWith("bad certificate"));
             assertEquals(0, texts.waiting());
         }
     }
