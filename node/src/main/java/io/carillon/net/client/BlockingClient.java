@@ -146,11 +146,9 @@ public class BlockingClient implements AutoCloseable {
     /** The next packet, which must be of that type. */
     public final <P extends Packet> P expect(Class<P> type) throws IOException {
         Packet packet =
-                receive(timeout)
-                        .orElseThrow(
-                                () -> violation("timed out waiting for " + type.getSimpleName()));
+                receive(timeout).orElseThrow(() -> violation("timed out waiting for a packet"));
         if (!type.isInstance(packet)) {
-            throw violation("expected " + type.getSimpleName() + ", got " + packet);
+            throw violation("unexpected packet: " + packet);
         }
         return type.cast(packet);
     }
