@@ -81,7 +81,7 @@ final class SessionIT {
         TestClient clean = clients.open(kind, broker.tcp(), transientSession());
         assertFalse(clean.connect());
         clean.subscribe(topic + "/other", 1);
-        publisher.publish(Message.of(topic, "no matching subscribers", 1));
+        publisher.publish(Message.of(topic, "nobody subscribes", 1));
         publisher.publish(Message.of(topic + "/other", "first", 1));
         assertEquals(Message.of(topic + "/other", "first", 1), clean.receive());
         clean.disconnect();
