@@ -33,6 +33,8 @@ enum Option {
     GROUPS("NUMBER", "shared groups, each of which gets all messages", "1"),
     FILTERS("NUMBER", "filters that match nothing, spread over --connections", "20000"),
     CONNECTIONS("NUMBER", "connections to open", "1000"),
+    DEVICES("NUMBER", "devices to enroll, of which --connections publish", "10000"),
+    RECONNECTS("NUMBER", "reconnects to measure; 0: skips that phase", "10000"),
     SOURCES(
             "NUMBER",
             "number of source addresses: 127.0.0.1, 127.0.0.2…; 0: chosen by the system",

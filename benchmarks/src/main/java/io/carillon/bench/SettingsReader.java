@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class SettingsReader {
     private static final int DAY_SECONDS = 86_400;
     private static final int CLIENTS_MAX = 1_000_000;
+    private static final int DEVICES_MAX = 100_000_000;
     private static final int RATE_MAX = 50_000_000;
     private static final int FILTERS_MAX = 50_000_000;
 
@@ -35,6 +36,7 @@ final class SettingsReader {
                 && (arguments.isGiven(Option.SECONDS) || arguments.isGiven(Option.WARMUP))) {
             throw new UsageException("--count cannot be combined with --seconds or --warmup");
         }
+        int devices = number(Option.DEVICES, 1, DEVICES_MAX);
         return new Settings(
                 addresses(),
                 arguments.isGiven(Option.APART),
@@ -50,11 +52,13 @@ final class SettingsReader {
                 number(Option.SESSIONS, 1, CLIENTS_MAX),
                 number(Option.PUBLISHERS, 1, CLIENTS_MAX),
                 number(Option.SUBSCRIBERS, 1, CLIENTS_MAX),
-                number(Option.RATE, arguments.command() == Subcommand.LATENCY ? 1 : 0, RATE_MAX),
+                number(Option.RATE, arguments.command().needsRate() ? 1 : 0, RATE_MAX),
                 number(Option.MEMBERS, 1, CLIENTS_MAX),
                 number(Option.GROUPS, 1, CLIENTS_MAX),
                 number(Option.FILTERS, 1, FILTERS_MAX),
-                number(Option.CONNECTIONS, 1, CLIENTS_MAX),
+                connections(devices),
+                devices,
+                number(Option.RECONNECTS, 0, Integer.MAX_VALUE),
                 number(Option.CONNECTING, 1, 20_000),
                 number(Option.KEEP, 0, CLIENTS_MAX),
                 number(Option.SOURCES, 0, 250),
@@ -138,6 +142,17 @@ final class SettingsReader {
     private List<String> parts(Option option) {
         String value = arguments.value(option);
         return value.isEmpty() ? List.of() : List.of(value.split(",", -1));
+    }
+
+    private int connections(int devices) throws UsageException {
+        int connections = number(Option.CONNECTIONS, 1, CLIENTS_MAX);
+        if (arguments.command() != Subcommand.FLEET || connections <= devices) {
+            return connections;
+        }
+        if (arguments.isGiven(Option.CONNECTIONS)) {
+            throw new UsageException("--connections cannot exceed --devices (" + devices + ")");
+        }
+        return devices;
     }
 
     private @Nullable String text(Option option) {

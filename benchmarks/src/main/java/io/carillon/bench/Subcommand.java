@@ -1,6 +1,7 @@
 package io.carillon.bench;
 
 import io.carillon.bench.scenario.ConnectScenario;
+import io.carillon.bench.scenario.FleetScenario;
 import io.carillon.bench.scenario.IdleScenario;
 import io.carillon.bench.scenario.MixedScenario;
 import io.carillon.bench.scenario.OfflineScenario;
@@ -16,6 +17,7 @@ import java.util.Set;
 
 /** A subcommand of {@code carillon-bench}: a scenario with its options and their defaults. */
 enum Subcommand {
+    FLEET("devices with persistent sessions: enroll, reconnect, publish to shared backends"),
     PAIRS("publishers and subscribers in pairs, each on a topic of its own"),
     FAN_OUT("few publishers, many subscribers to one topic"),
     FAN_IN("many publishers, few wildcard subscribers that receive all topics"),
@@ -50,6 +52,7 @@ enum Subcommand {
 
     Scenario scenario() {
         return switch (this) {
+            case FLEET -> new FleetScenario();
             case PAIRS -> OnlineScenario.pairs();
             case FAN_OUT -> OnlineScenario.fanOut();
             case FAN_IN -> OnlineScenario.fanIn();
@@ -90,8 +93,15 @@ enum Subcommand {
                         default -> option.defaultValue();
                     };
             case WINDOW -> this == SINGLE ? "1" : this == LATENCY ? "200" : option.defaultValue();
-            case RATE -> this == LATENCY ? "4000" : this == MIXED ? "5000" : option.defaultValue();
-            case CONNECTIONS -> this == IDLE ? option.defaultValue() : "20";
+            case RATE ->
+                    switch (this) {
+                        case FLEET -> "2000";
+                        case LATENCY -> "4000";
+                        case MIXED -> "5000";
+                        default -> option.defaultValue();
+                    };
+            case MEMBERS -> this == FLEET ? "4" : option.defaultValue();
+            case CONNECTIONS -> this == IDLE || this == FLEET ? option.defaultValue() : "20";
             case QOS -> countsOnly() ? "1" : option.defaultValue();
             case COUNT -> countsOnly() ? "1000" : option.defaultValue();
             default -> option.defaultValue();
@@ -101,6 +111,11 @@ enum Subcommand {
     /** True if it publishes a number of messages, acknowledged ones, and not for some time. */
     boolean countsOnly() {
         return this == OFFLINE || this == RETAINED;
+    }
+
+    /** True if it publishes only on a fixed schedule. */
+    boolean needsRate() {
+        return this == LATENCY || this == FLEET;
     }
 
     private boolean hasOption(Option option) {
@@ -122,21 +137,23 @@ enum Subcommand {
                     true;
             case KEEP -> this == CONNECT;
             case APART -> this == OFFLINE || isOnline();
-            case QOS -> publishes() && this != MIXED;
+            case QOS -> publishes() && this != MIXED && this != FLEET;
             case PAYLOAD -> publishes();
             case WINDOW -> publishes() && this != SINGLE;
-            case RATE -> isOnline() && this != SINGLE;
+            case RATE -> this == FLEET || isOnline() && this != SINGLE;
             case SECONDS -> !countsOnly();
             case COUNT -> publishes();
-            case WARMUP, STEADY -> this == CONNECT || isOnline();
+            case WARMUP, STEADY -> this == FLEET || this == CONNECT || isOnline();
             case PAIRS -> this == OFFLINE || isOnline() && !PUBLISHER_GROUPS.contains(this);
             case PUBLISHERS -> this == MIXED || this == RETAINED || PUBLISHER_GROUPS.contains(this);
             case SUBSCRIBERS ->
                     this == FAN_OUT || this == FAN_IN || this == MIXED || this == RETAINED;
             case SESSIONS, DISK -> this == OFFLINE;
-            case MEMBERS, GROUPS -> this == SHARED || this == MIXED;
+            case DEVICES, RECONNECTS -> this == FLEET;
+            case MEMBERS -> this == FLEET || this == SHARED || this == MIXED;
+            case GROUPS -> this == SHARED || this == MIXED;
             case FILTERS -> this == WILDCARDS || this == MIXED;
-            case CONNECTIONS -> this == IDLE || this == WILDCARDS || this == MIXED;
+            case CONNECTIONS -> this == FLEET || this == IDLE || this == WILDCARDS || this == MIXED;
         };
     }
 

@@ -81,7 +81,7 @@ record Broker(
     }
 
     boolean takes(LoadCase load) {
-        if (load.section() == Section.CLUSTER) {
+        if (load.section().isClustered()) {
             return !nodes.isEmpty();
         }
         return switch (loads) {

@@ -35,7 +35,7 @@ final class BrokerPool implements AutoCloseable {
 
     /** The broker as the load needs it: alone or as a cluster, and fresh if it asks for that. */
     synchronized Target target(Broker broker, LoadCase load) throws InterruptedException {
-        List<Broker> nodes = load.section() == Section.CLUSTER ? broker.nodes() : List.of(broker);
+        List<Broker> nodes = load.section().isClustered() ? broker.nodes() : List.of(broker);
         List<RunningBroker> now = running.get(broker.name());
         if (now == null || load.fresh() || !alive(broker.name()) || now.size() != nodes.size()) {
             stop(broker.name());

@@ -33,7 +33,7 @@ final class Comparison {
     /** Runs to the end; a run that fails is an outcome too. */
     Results run(List<LoadCase> loads, int rounds, int restSeconds) throws InterruptedException {
         List<LoadCase> alone =
-                loads.stream().filter(load -> load.section() != Section.CLUSTER).toList();
+                loads.stream().filter(load -> !load.section().isClustered()).toList();
         interleave(alone.stream().filter(load -> !load.fresh()).toList(), rounds);
         if (restSeconds > 0 && !results.outcomes().isEmpty()) {
             TimeUnit.SECONDS.sleep(restSeconds);
@@ -42,7 +42,7 @@ final class Comparison {
         interleave(alone.stream().filter(LoadCase::fresh).toList(), rounds);
         // An idle cluster takes too much of the machine to stay up beside another.
         List<LoadCase> clustered =
-                loads.stream().filter(load -> load.section() == Section.CLUSTER).toList();
+                loads.stream().filter(load -> load.section().isClustered()).toList();
         for (Broker broker : pool.brokers()) {
             pool.close();
             for (int round = 1; round <= rounds; round++) {

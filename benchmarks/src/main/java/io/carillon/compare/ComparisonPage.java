@@ -27,8 +27,10 @@ record ComparisonPage(
         options.given.forEach(b -> who.row(List.of(b.name(), "–", "at " + b.address())));
         page.append(who.text()).append('\n');
         missing.forEach((name, why) -> page.append(missingBroker(name, why)));
-        appendSection(page, "At a glance", tables.summary());
         for (Section section : Section.values()) {
+            if (section == Section.TRANSIENT) {
+                appendSection(page, "At a glance", tables.summary());
+            }
             appendSection(page, section.title(), tables.section(section));
         }
         appendSection(

@@ -107,6 +107,7 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
         String title = load.title() + (figure.title().isEmpty() ? "" : ": " + figure.title());
         double rate = results.median(name, broker, figure.rateKey());
         double cpu = results.median(name, broker, figure.cpuKey());
+        boolean traffic = !figure.precedesTraffic();
         return List.of(
                 title,
                 broker,
@@ -116,10 +117,10 @@ record ComparisonTables(Results results, List<LoadCase> loads) {
                 Numbers.brief(cpu),
                 ratio(results.ratioToCarillon(name, broker, figure.cpuKey())),
                 Numbers.brief(results.memoryBytes(name, broker) / MIB),
-                Numbers.brief(results.median(name, broker, "latencyMicrosP50")),
-                Numbers.brief(results.median(name, broker, "latencyMicrosP99")),
-                deliveryErrors(name, broker),
-                extras(load, figure, broker));
+                traffic ? Numbers.brief(results.median(name, broker, "latencyMicrosP50")) : "–",
+                traffic ? Numbers.brief(results.median(name, broker, "latencyMicrosP99")) : "–",
+                traffic ? deliveryErrors(name, broker) : "–",
+                traffic ? extras(load, figure, broker) : "");
     }
 
     private String extras(LoadCase load, Figure figure, String broker) {

@@ -27,4 +27,15 @@ record Figure(String title, String rateKey, String cpuKey) {
     /** The idle load opens its connections one after the other: no storm. */
     static final Figure OPENED =
             new Figure("opened", "connectionsPerSecond", "brokerCpuMicrosPerConnect");
+
+    static final Figure ENROLLED =
+            new Figure("enroll", "enrolledPerSecond", "brokerCpuMicrosPerEnrollment");
+
+    static final Figure RECONNECTED =
+            new Figure("reconnect", "reconnectsPerSecond", "brokerCpuMicrosPerReconnect");
+
+    /** True if the report's latencies and losses belong to a later phase than this figure. */
+    boolean precedesTraffic() {
+        return equals(ENROLLED) || equals(RECONNECTED);
+    }
 }

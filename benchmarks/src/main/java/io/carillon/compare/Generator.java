@@ -39,8 +39,10 @@ record Generator(Path program, Path folder, int seconds, int warmup, int steady)
                             .redirectErrorStream(true)
                             .redirectOutput(log.toFile())
                             .start();
+            // The fleet warms up twice: for reconnects and for messages.
             boolean ended =
-                    process.waitFor(seconds + warmup + steady + MORE_SECONDS, TimeUnit.SECONDS);
+                    process.waitFor(
+                            seconds + 2L * (warmup + steady) + MORE_SECONDS, TimeUnit.SECONDS);
             process.destroyForcibly();
             if (!ended) {
                 throw new HarnessException("did not end in time");

@@ -76,6 +76,10 @@ record LoadCase(
         return new LoadCase(name, title, section, fewer, figures, timed, tls, fresh);
     }
 
+    LoadCase withFigures(Figure... all) {
+        return new LoadCase(name, title, section, words, List.of(all), timed, tls, fresh);
+    }
+
     LoadCase onFreshBroker() {
         return new LoadCase(name, title, section, words, figures, timed, tls, true);
     }

@@ -49,7 +49,7 @@ final class LoadCases {
                         load ->
                                 String.format(
                                         Locale.ROOT,
-                                        "%-12s %-14s %s%n",
+                                        "%-13s %-14s %s%n",
                                         group(load),
                                         load.name(),
                                         load.title()))
@@ -61,15 +61,38 @@ final class LoadCases {
     }
 
     private static String group(LoadCase load) {
-        return load.section().name().toLowerCase(Locale.ROOT);
+        return load.section().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private List<LoadCase> all() {
-        List<LoadCase> loads = new ArrayList<>(messages());
+        List<LoadCase> loads = new ArrayList<>(fleet("fleet", Section.FLEET));
+        loads.addAll(fleet("fleet3", Section.FLEET_CLUSTER));
+        loads.addAll(messages());
         loads.addAll(durable());
         loads.addAll(connections());
         loads.addAll(cluster());
         return loads;
+    }
+
+    /** Reconnects do not depend on the message rate, so only the first load measures them. */
+    private List<LoadCase> fleet(String name, Section section) {
+        int devices = quick ? 500 : 5_000;
+        String title = String.format(Locale.ROOT, "%,d devices, ", devices);
+        String words =
+                "fleet --payload 64 --sources 20 --window %s --devices %s --connections %s"
+                        .formatted(window, devices, devices);
+        return List.of(
+                LoadCase.timed(
+                                name + "-2k",
+                                title + "2,000/s",
+                                section,
+                                words + " --rate 2000 --reconnects " + 2 * devices)
+                        .withFigures(Figure.ENROLLED, Figure.RECONNECTED, Figure.DELIVERED),
+                LoadCase.timed(
+                        name + "-20k",
+                        title + "20,000/s",
+                        section,
+                        words + " --rate 20000 --reconnects 0"));
     }
 
     private List<LoadCase> messages() {

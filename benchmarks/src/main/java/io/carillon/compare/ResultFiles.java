@@ -96,8 +96,17 @@ record ResultFiles(Path folder) {
         json.put("brokerCpuMicros", results.median(load.name(), broker, figure.cpuKey()));
         json.put("memoryBytes", results.memoryBytes(load.name(), broker));
         for (String key :
-                List.of("latencyMicrosP50", "latencyMicrosP99", "ownCpuMicrosPerMessage")) {
-            json.put(key, results.median(load.name(), broker, key));
+                List.of(
+                        "latencyMicrosP50",
+                        "latencyMicrosP99",
+                        "pubackMicrosP50",
+                        "pubackMicrosP99",
+                        "ownCpuMicrosPerMessage")) {
+            json.put(
+                    key,
+                    figure.precedesTraffic()
+                            ? Double.NaN
+                            : results.median(load.name(), broker, key));
         }
         return json;
     }

@@ -2,6 +2,8 @@ package io.carillon.compare;
 
 /** Loads that stand in one table. */
 enum Section {
+    FLEET("Device fleet, one node"),
+    FLEET_CLUSTER("Device fleet, three nodes"),
     TRANSIENT("Messages to connected subscribers"),
     LATENCY("Latency at a fixed rate"),
     DURABLE("Messages on disk"),
@@ -13,6 +15,10 @@ enum Section {
 
     Section(String title) {
         this.title = title;
+    }
+
+    boolean isClustered() {
+        return this == CLUSTER || this == FLEET_CLUSTER;
     }
 
     String title() {

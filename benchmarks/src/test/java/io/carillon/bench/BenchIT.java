@@ -3,8 +3,13 @@ package io.carillon.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.carillon.compare.RunReport;
 import io.carillon.testing.BrokerProcess;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every scenario runs against one node of the distribution, and finds no fault. */
 final class BenchIT {
@@ -69,5 +75,36 @@ final class BenchIT {
         String report = Files.readString(json);
         assertEquals(0, status, report);
         assertTrue(report.contains("\"" + key + "\": " + count + ","), report);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.1.1", "5"})
+    void aFleetIsMeasuredAndRemoved(String version) throws IOException {
+        String fleet = "fleet --devices 30 --connections 10 --reconnects 45 --count 20 --threads 2";
+
+        runsWithoutFault(fleet + " --mqtt " + version, "delivered", 200);
+
+        RunReport report = RunReport.read(folder.resolve("report.json"));
+        assertEquals(30, report.number("enrolled").orElseThrow());
+        assertEquals(45, report.number("reconnects").orElseThrow());
+        assertEquals(200, report.number("pubackSamples").orElseThrow());
+        assertEquals(200, report.number("latencySamples").orElseThrow());
+        for (String gauge : List.of("carillon_sessions", "carillon_retained_messages")) {
+            broker.await(gauge + " to be 0", () -> metric(gauge) == 0);
+        }
+    }
+
+    private static double metric(String name) {
+        URI page = URI.create("http://" + broker.hostAndPort("http") + "/metrics");
+        try (InputStream in = page.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(name + "{"))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .findFirst()
+                    .orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

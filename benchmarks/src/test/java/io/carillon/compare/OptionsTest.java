@@ -83,7 +83,9 @@ final class OptionsTest {
                 assertThrows(
                         HarnessException.class, () -> LoadCases.of(parse("--scenarios", "pears")));
 
-        assertTrue(e.getMessage().contains("'pears'; there are transient,"), e.getMessage());
+        assertTrue(
+                e.getMessage().contains("'pears'; there are fleet, fleet-cluster, transient,"),
+                e.getMessage());
     }
 
     private static Options parse(String... words) {

@@ -51,12 +51,18 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
 
     /** Ends the connection as the protocol wants it: the session stays if it is to outlive it. */
     public final void disconnect() {
+        boolean first = !closing;
         closing = true;
-        if (channel != null && channel.isActive()) {
+        if (first && channel != null && channel.isActive()) {
             out().writeBytes(Frames.disconnect());
             flush();
             var _ = channel.close();
         }
+    }
+
+    /** The topic of the client's will, or null if it has none. */
+    protected @Nullable String willTopic() {
+        return null;
     }
 
     /** The broker took the connection; by default the client is ready. */
@@ -96,6 +102,17 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
 
     protected final void becomeReady() {
         ready.complete(this);
+    }
+
+    /** Becomes ready, or fails, by the reason code that acknowledged its retained message. */
+    final void becomeReadyIfRetained(int reason) {
+        if (reason < 0x80) {
+            becomeReady();
+        } else {
+            fail(
+                    "the broker refused a retained message, reason code 0x"
+                            + Integer.toHexString(reason));
+        }
     }
 
     /** Where to append what is to be written; goes out at the end of the turn. */
@@ -138,7 +155,7 @@ public abstract class Client extends ChannelInboundHandlerAdapter {
     @Override
     public final void channelActive(ChannelHandlerContext context) {
         channel = context.channel();
-        out().writeBytes(Frames.connect(identity));
+        out().writeBytes(Frames.connect(identity, willTopic()));
         int keepAlive = identity.keepAliveSeconds();
         if (keepAlive > 0) {
             long everyMillis = keepAlive * 750L;

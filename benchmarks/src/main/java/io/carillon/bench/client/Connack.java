@@ -9,14 +9,15 @@ import io.netty.buffer.ByteBuf;
  * @param receiveMaximum how many QoS 1 and 2 messages may wait for their acknowledgement
  * @param maximumPacketSize the largest packet that the broker takes, in bytes
  */
-record Connack(int code, int receiveMaximum, int maximumPacketSize) {
+record Connack(int code, boolean sessionPresent, int receiveMaximum, int maximumPacketSize) {
     private static final int NO_LIMIT = 65_535;
 
     /** Reads the packet's variable header; its whole body is there. */
     static Connack read(ByteBuf in, int at, int end, Protocol protocol) {
         int code = in.getUnsignedByte(at + 1);
+        boolean sessionPresent = (in.getByte(at) & 1) != 0;
         if (!protocol.hasProperties() || at + 2 >= end) {
-            return new Connack(code, NO_LIMIT, Integer.MAX_VALUE);
+            return new Connack(code, sessionPresent, NO_LIMIT, Integer.MAX_VALUE);
         }
         int receiveMaximum = NO_LIMIT;
         int maximumPacketSize = Integer.MAX_VALUE;
@@ -30,7 +31,7 @@ record Connack(int code, int receiveMaximum, int maximumPacketSize) {
             }
             next += valueBytes(property, in, next);
         }
-        return new Connack(code, receiveMaximum, maximumPacketSize);
+        return new Connack(code, sessionPresent, receiveMaximum, maximumPacketSize);
     }
 
     /** How long the value of a property of CONNACK is. Source: MQTT 5.0, 2.2.2.2. */

@@ -42,7 +42,10 @@ final class Frame {
 
     /** Bytes after their length in two bytes. */
     Frame text(byte[] value) {
-        number(value.length);
+        return number(value.length).raw(value);
+    }
+
+    Frame raw(byte[] value) {
         System.arraycopy(value, 0, bytes, position, value.length);
         position += value.length;
         return this;

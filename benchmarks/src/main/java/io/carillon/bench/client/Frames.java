@@ -1,6 +1,7 @@
 package io.carillon.bench.client;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the packets that a connection sends rarely. */
 final class Frames {
@@ -9,10 +10,18 @@ final class Frames {
 
     private static final int SESSION_EXPIRY = 0x11;
     private static final byte[] PROTOCOL_NAME = Frame.utf8("MQTT");
+    private static final int RETAINED_QOS_1_WILL = 0x2c;
+    private static final byte[] WILL_PAYLOAD = Frame.utf8("offline");
 
     private Frames() {}
 
     static byte[] connect(Identity identity) {
+        return connect(identity, null);
+    }
+
+    /** A CONNECT that sets a retained QoS 1 will, if there is a topic for it. */
+    static byte[] connect(Identity identity, @Nullable String willTopic) {
+        byte[] will = willTopic == null ? null : Frame.utf8(willTopic);
         Protocol protocol = identity.protocol();
         byte[] clientId = Frame.utf8(identity.clientId());
         byte[] user = identity.user() == null ? null : Frame.utf8(identity.user());
@@ -23,8 +32,13 @@ final class Frames {
         length += user == null ? 0 : 2 + user.length;
         length += password == null ? 0 : 2 + password.length;
 
+        if (will != null) {
+            length +=
+                    (protocol.hasProperties() ? 1 : 0) + 2 + will.length + 2 + WILL_PAYLOAD.length;
+        }
         int flags =
                 (identity.cleanStart() ? 0x02 : 0)
+                        | (will == null ? 0 : RETAINED_QOS_1_WILL)
                         | (user == null ? 0 : 0x80)
                         | (password == null ? 0 : 0x40);
         Frame frame =
@@ -40,6 +54,12 @@ final class Frames {
             }
         }
         frame.text(clientId);
+        if (will != null) {
+            if (protocol.hasProperties()) {
+                frame.octet(0);
+            }
+            frame.text(will).text(WILL_PAYLOAD);
+        }
         if (user != null) {
             frame.text(user);
         }
@@ -68,6 +88,18 @@ final class Frames {
     /** What a filter takes in a SUBSCRIBE. */
     static int filterBytes(byte[] filter) {
         return 2 + filter.length + 1;
+    }
+
+    /** A retained QoS 1 PUBLISH. An empty payload clears the topic. */
+    static byte[] retain(Protocol protocol, int packetId, String topic, String payload) {
+        byte[] name = Frame.utf8(topic);
+        byte[] body = Frame.utf8(payload);
+        int length = 2 + name.length + 2 + (protocol.hasProperties() ? 1 : 0) + body.length;
+        Frame frame = new Frame(0x33, length).text(name).number(packetId);
+        if (protocol.hasProperties()) {
+            frame.octet(0);
+        }
+        return frame.raw(body).bytes();
     }
 
     static byte[] pingreq() {

@@ -16,6 +16,7 @@ public final class LoadLoop {
     private final LoopBuffer reads = new LoopBuffer();
     private final Latency latency = new Latency();
     private final Latency lateness = new Latency();
+    private final Latency pubackLatency = new Latency();
     private final ArrayDeque<Client> touched = new ArrayDeque<>();
     private boolean turnEnds;
     private long turnNanos = System.nanoTime();
@@ -47,10 +48,16 @@ public final class LoadLoop {
         return lateness;
     }
 
+    /** The time until PUBACK; only devices record it. */
+    Latency pubackLatency() {
+        return pubackLatency;
+    }
+
     /** Forgets what was timed so far. */
     public void clearTimes() {
         latency.clear();
         lateness.clear();
+        pubackLatency.clear();
     }
 
     /** When the clients last began to write: the time that messages of this turn carry. */

@@ -142,6 +142,11 @@ public final class LoadLoops implements AutoCloseable {
         return sum(LoadLoop::lateness);
     }
 
+    /** The same for the PUBACKs of devices. */
+    public Latency pubackLatency() {
+        return sum(LoadLoop::pubackLatency);
+    }
+
     private Latency sum(Function<LoadLoop, Latency> part) {
         Latency sum = new Latency();
         onEach(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * and so many for their delivery to all subscribers, so that a broker that acknowledges faster than
  * it delivers is not measured filling its queues.
  */
-public final class Publisher extends Sender {
+public sealed class Publisher extends Sender permits Device {
     /** Publishes until {@link #stop}. */
     public static final long NO_LIMIT = Long.MAX_VALUE;
 
@@ -140,12 +140,17 @@ public final class Publisher extends Sender {
         out.ensureWritable(messages * frame.size());
         for (int i = 0; i < messages; i++) {
             int packetId = qos > 0 ? takeId() : 0;
-            frame.write(out, packetId, sent, timeOf(sent));
+            long nanos = timeOf(sent);
+            frame.write(out, packetId, sent, nanos);
+            written(packetId, nanos);
             sent++;
         }
         undelivered += (long) messages * receivers;
         counters.sent += messages;
     }
+
+    /** Called for each message, with the time from which its latency counts. */
+    void written(int packetId, long nanos) {}
 
     /** When a message counts as sent: when it was due, or else now. */
     private long timeOf(long message) {

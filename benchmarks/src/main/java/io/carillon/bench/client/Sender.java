@@ -42,6 +42,11 @@ abstract class Sender extends Client {
         for (int id = usableIds; id > 0; id--) {
             freeIds[freeCount++] = (char) id;
         }
+        prepare(connack);
+    }
+
+    /** Does what must precede publishing, and then becomes ready. */
+    void prepare(Connack connack) {
         becomeReady();
     }
 

@@ -54,7 +54,6 @@ public final class OnlineScenario implements Scenario {
 
     @Override
     public Report run(Run run) throws LoadException, IOException {
-        Settings settings = run.settings();
         Traffic traffic = topology.apply(run);
         traffic.connect();
         if (timesAll) {
@@ -62,14 +61,32 @@ public final class OnlineScenario implements Scenario {
         }
         Progress progress = new Progress(run, traffic);
         Report report = new Report();
-        Measurement measured =
-                settings.count() > 0
-                        ? byCount(run, traffic, progress)
-                        : byTime(run, traffic, progress);
+        Measurement measured = measure(run, traffic, progress);
         Latency latency = run.loops().latency();
         Latency lateness = run.loops().lateness();
         progress.untilQuiet("settle");
 
+        report(report, traffic, measured, latency, lateness);
+        traffic.disconnect();
+        run.reportFaults(report);
+        return report;
+    }
+
+    /** Runs connected traffic for the count or the time that the settings specify. */
+    static Measurement measure(Run run, Traffic traffic, Progress progress) throws IOException {
+        return run.settings().count() > 0
+                ? byCount(run, traffic, progress)
+                : byTime(run, traffic, progress);
+    }
+
+    /** Adds the rates, CPU time, latency and losses of traffic that has settled. */
+    static void report(
+            Report report,
+            Traffic traffic,
+            Measurement measured,
+            Latency latency,
+            Latency lateness) {
+        Settings settings = traffic.run().settings();
         CounterSnapshot snapshot = measured.snapshot();
         long delivered = snapshot.delivered();
         report.add("seconds", "seconds measured", measured.seconds())
@@ -83,9 +100,6 @@ public final class OnlineScenario implements Scenario {
             reportSchedule(report, settings, lateness);
         }
         traffic.losses().report(report);
-        traffic.disconnect();
-        run.reportFaults(report);
-        return report;
     }
 
     private static Measurement byTime(Run run, Traffic traffic, Progress progress)

@@ -82,6 +82,21 @@ public record Run(
         connect(publishers, settings.apart() ? 1 : 0);
     }
 
+    /**
+     * Connects clients numbered from {@code first}, and disconnects each as soon as it is ready.
+     */
+    void connectBriefly(List<? extends Client> clients, int first) throws LoadException {
+        for (Client client : clients) {
+            var _ =
+                    client.ready()
+                            .whenCompleteAsync(
+                                    (_, _) -> client.disconnect(), client.loop().events());
+        }
+        connect(clients, first);
+        // The last callbacks may be pending, and the caller may reuse the client IDs at once.
+        disconnect(clients);
+    }
+
     private void connect(List<? extends Client> clients, int shift) throws LoadException {
         Semaphore connecting = new Semaphore(settings.connecting());
         for (int i = 0; i < clients.size(); i++) {

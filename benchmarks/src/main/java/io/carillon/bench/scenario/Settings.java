@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param members of each shared group
  * @param groups shared groups
  * @param filters that match nothing, of the wildcards scenario
- * @param connections of the idle scenario
+ * @param connections of the idle scenario, or connected devices of the fleet
+ * @param devices of the fleet, connected or offline
+ * @param reconnects of the fleet that are measured
  * @param connecting connections on their way to CONNACK at a time
  * @param keep connections of the connect scenario that stay open before the oldest is closed
  * @param sources local addresses 127.0.0.1, 127.0.0.2…; 0 for the system's choice
@@ -50,6 +52,8 @@ public record Settings(
         int groups,
         int filters,
         int connections,
+        int devices,
+        int reconnects,
         int connecting,
         int keep,
         int sources,

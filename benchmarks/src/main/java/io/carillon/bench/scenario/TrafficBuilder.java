@@ -87,6 +87,11 @@ final class TrafficBuilder {
     private int trackedNumbers() {
         Settings settings = run.settings();
         long least = (long) WINDOWS_REMEMBERED * settings.window() * settings.groups();
+        return trackedNumbers(least);
+    }
+
+    /** A valid span for a group's delivery check that covers so many messages of a publisher. */
+    static int trackedNumbers(long least) {
         return Integer.highestOneBit(Math.clamp(2 * least, SPAN_MIN, SPAN_MAX));
     }
 
