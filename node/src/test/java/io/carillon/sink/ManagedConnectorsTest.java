@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.carillon.api.v1.AddUserRequest;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.testing.AdminCalls;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +44,10 @@ final class ManagedConnectorsTest {
                         node,
                         "queue.maxMessages, topics",
                         "sink update web --set topics=b --unset queue");
-                node.publish("a", "unsubscribed");
+                assertEquals(
+                        ReasonCode.NO_MATCHING_SUBSCRIBERS,
+                        node.publish(
+                                Message.of(Topic.of("a"), new byte[1]), QoS.AT_LEAST_ONCE, false));
                 node.publish("b", "3");
                 node.awaitCtl("failing +3 .*bad Bearer \\*{4}", "sink", "list");
                 node.ctl().expect(1, "has 3 undelivered", "sink", "delete", "web");

@@ -129,4 +129,16 @@ final class GitOpsTest {
         apply(0, "2 changes applied", manifest, "--prune");
         apply(0, "No changes", manifest, "--prune");
     }
+
+    @Test
+    void booleansAndTimesMayBeSpelledAsInYaml() throws IOException {
+        apply(
+                0,
+                "2 changes",
+                "users: {007: {disabled: True, description: TRUE}}\nbans: {'user:a': {until: 2130-01-01 02:00:00+0200}}");
+        ctl.expect(
+                "(?s)'007':\\s+disabled: true\\s+description: 'TRUE'.*until: '2130-01-01T00:00:00Z'",
+                "export");
+        apply(2, "not a time with a zone", "bans: {'user:a': {until: 2130-02-30T00:00:00Z}}");
+    }
 }

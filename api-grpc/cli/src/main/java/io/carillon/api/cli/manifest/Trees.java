@@ -5,15 +5,22 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.ToNumberPolicy;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.Struct;
+import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.JsonFormat;
 import io.carillon.api.cli.connect.Problem;
 import io.carillon.text.YamlText;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Locale;
 
 /** Converts between the parts of a manifest and the messages of the API. */
 public final class Trees {
@@ -51,7 +58,45 @@ public final class Trees {
     /** Sets fields of a message from a mapping that may have only the given keys. */
     static <B extends Message.Builder> B read(JsonElement tree, List<String> fields, B message) {
         requireValues("", mapping(tree, fields));
+        normalize(mapping(tree), message.getDescriptorForType());
         return merge(mapping(tree), message);
+    }
+
+    /** Accepts YAML's spellings of booleans and times, which protobuf's JSON lacks. */
+    private static void normalize(JsonObject tree, Descriptor type) {
+        for (FieldDescriptor field : type.getFields()) {
+            tree.asMap()
+                    .computeIfPresent(field.getJsonName(), (_, value) -> normalize(value, field));
+        }
+    }
+
+    private static JsonElement normalize(JsonElement value, FieldDescriptor field) {
+        boolean isMessage = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+        if (value instanceof JsonArray list) {
+            list.asList().replaceAll(item -> normalize(item, field));
+        } else if (value instanceof JsonObject mapping && isMessage) {
+            normalize(mapping, field.getMessageType());
+        } else if (value.isJsonPrimitive()
+                && field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN) {
+            return new JsonPrimitive(value.getAsString().toLowerCase(Locale.ROOT));
+        } else if (value.isJsonPrimitive()
+                && isMessage
+                && field.getMessageType().equals(Timestamp.getDescriptor())) {
+            return new JsonPrimitive(time(value.getAsString()));
+        }
+        return value;
+    }
+
+    private static String time(String text) {
+        try {
+            return OffsetDateTime.parse(
+                            text.replaceFirst(" ", "T")
+                                    .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
+                    .toInstant()
+                    .toString();
+        } catch (DateTimeParseException _) {
+            throw invalid("'" + text + "' is not a time with a zone, such as 2030-01-01T00:00:00Z");
+        }
     }
 
     /** An empty template variable must not silently drop a password, an expiry or a restriction. */
