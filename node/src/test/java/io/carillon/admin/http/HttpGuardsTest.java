@@ -60,7 +60,7 @@ final class HttpGuardsTest {
                             .status());
             node.send(CALLER, "", "X-Forwarded-For: 192.0.2.1").assertProblem(401, "admin.tokens");
             node.send(CALLER, "", "Authorization: Bearer wrong")
-                    .assertProblem(401, "does not know");
+                    .assertProblem(401, "unknown or revoked token");
             // A site whose name has come to stand for 127.0.0.1.
             node.send(
                             CALLER,
@@ -116,7 +116,7 @@ final class HttpGuardsTest {
     @Test
     void withLogInsEverybodyNeedsOneAndHasItsRole() throws Exception {
         try (HttpNode node = new HttpNode(data, tokens())) {
-            node.send(CALLER, "").assertProblem(401, "admin.token is good");
+            node.send(CALLER, "").assertProblem(401, "on this host, use the token in");
             String reader = "Authorization: Bearer t1";
             assertEquals(200, node.send("GET retained", "", reader).status());
             node.send("GET retained?payloads", "", reader).assertProblem(403, "needs admin");
