@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads users from CSV with a header row. The header determines the delimiter. */
 final class CsvUsers {
     private static final Pattern DELIMITER = Pattern.compile("[,;\\t|]");
+    private static final Pattern ROUNDED_NUMBER = Pattern.compile("\\d[.,]\\d+E\\+\\d+");
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"");
 
     /** Titles, Excel's delimiter hint and comments may precede the header. */
@@ -110,6 +111,10 @@ final class CsvUsers {
     }
 
     private ImportedUser.Builder user(List<String> cells) throws Refused {
+        String first = cells.getFirst();
+        if (cells.size() == 1 && (first.startsWith("#") || first.startsWith("```"))) {
+            throw UserList.invalid("a comment or Markdown fence is not a user; remove the line");
+        }
         ImportedUser.Builder user = ImportedUser.newBuilder();
         for (int i = 0; i < cells.size(); i++) {
             if (i >= columns.size() && !cells.get(i).isBlank()) {
@@ -122,6 +127,10 @@ final class CsvUsers {
                 field.set(user, cells.get(i));
             }
         }
+        if (ROUNDED_NUMBER.matcher(user.getName()).matches()) {
+            throw UserList.invalid(
+                    "a spreadsheet has rounded this name; format the column as text");
+        }
         return user;
     }
 
@@ -129,6 +138,6 @@ final class CsvUsers {
         return UserList.invalid(
                 "line "
                         + line
-                        + ": expected a header with a name column, such as name,password,groups");
+                        + ": expected a header with a name column, such as name,password,groups; or a JSON object");
     }
 }

@@ -79,6 +79,6 @@ enum UserField {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return this == PASSWORD_HASH ? "password_hash" : spellings.getFirst();
     }
 }

@@ -112,4 +112,12 @@ final class UserListTest {
                         .getMessage();
         assertTrue(message.contains(cause), message);
     }
+
+    @Test
+    void artifactsOfEditorsDoNotBecomeUsers() throws Refused {
+        assertEquals(
+                List.of("a//[]/false"),
+                read("```csv\nname\na\n3.56938E+14\n# spare\n```".getBytes(UTF_8)));
+        assertLinesMatch(List.of("4 .*rounded.*", "5 a comment.*", "6 .*fence.*"), errors());
+    }
 }

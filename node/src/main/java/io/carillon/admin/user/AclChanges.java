@@ -18,7 +18,6 @@ import io.carillon.config.auth.AclKeys;
 import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.config.listener.ListenerConfig;
 import java.util.List;
-import java.util.Locale;
 
 /** Reads and changes the stored rules and the access settings. */
 record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, List<AclFile> files) {
@@ -116,7 +115,7 @@ record AclChanges(GlobalRows rows, UserChanges users, CarillonConfig config, Lis
             AnonymousPolicy anonymous = listener.access().applyTo(config.auth()).allowAnonymous();
             if (!stored.denyAnonymous() && anonymous != AnonymousPolicy.FALSE) {
                 view.putAnonymousListeners(
-                        listener.name(), anonymous.name().toLowerCase(Locale.ROOT));
+                        listener.name(), anonymous == AnonymousPolicy.TRUE ? "true" : "loopback");
             }
             if (!stored.denyByDefault()
                     && listener.access().aclFile().isEmpty()
