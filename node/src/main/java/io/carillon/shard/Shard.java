@@ -143,7 +143,7 @@ final class Shard implements ShardMachine<ShardRecord> {
         long sessions = begins.size().sessions();
         if (sessions >= LOGGED_SESSIONS_MIN) {
             LOG.info(
-                    "shard {} loaded {} sessions in {} ms",
+                    "shard {} with {} sessions loaded in {} ms",
                     site.number(),
                     sessions,
                     site.clock().millis() - startMillis);

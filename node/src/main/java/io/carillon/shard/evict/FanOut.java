@@ -23,6 +23,11 @@ final class FanOut implements NamedTask {
     /** No client waits for a fan-out, so it pauses between slices while the backlog is small. */
     private static final long PAUSE_MILLIS = 400;
 
+    /** On a busy or cold node the pause grows with the time that a slice took. */
+    private static final long PAUSE_FACTOR = 50;
+
+    private static final long PAUSE_MILLIS_MAX = 5_000;
+
     private final ShardContext shard;
     private final EvictedStore store;
     private final Broadcasts broadcasts;
@@ -32,6 +37,7 @@ final class FanOut implements NamedTask {
     private List<BroadcastRow> covered = List.of();
     private @Nullable Subscribed position;
     private boolean scheduled;
+    private long pauseMillis = PAUSE_MILLIS;
 
     FanOut(ShardContext shard, EvictedStore store, Broadcasts broadcasts) {
         this.shard = shard;
@@ -44,7 +50,7 @@ final class FanOut implements NamedTask {
         int backlog = broadcasts.pending().size();
         if (!scheduled && backlog > 0) {
             scheduled = true;
-            long pause = broadcasts.isCrowded() ? 0 : PAUSE_MILLIS / backlog;
+            long pause = broadcasts.isCrowded() ? 0 : pauseMillis / backlog;
             shard.onceStored(() -> shard.schedule(pause, this));
         }
     }
@@ -61,7 +67,11 @@ final class FanOut implements NamedTask {
             beginPass();
         }
         if (!filters.isEmpty()) {
+            long start = shard.now();
             slice();
+            pauseMillis =
+                    Math.clamp(
+                            (shard.now() - start) * PAUSE_FACTOR, PAUSE_MILLIS, PAUSE_MILLIS_MAX);
         }
         if (filters.isEmpty()) {
             broadcasts.complete(covered);
