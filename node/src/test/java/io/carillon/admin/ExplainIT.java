@@ -277,7 +277,7 @@ final class ExplainIT {
             assertChanges(
                     explain("silent", "ack/1", ""),
                     "in-flight",
-                    "until it acknowledges one of 1 messages");
+                    "until it acknowledges one of its 1 in-flight messages");
             message.acknowledge();
         }
     }
