@@ -45,7 +45,7 @@ const PAGES = [
   { path: 'user-import', title: 'Import users', open: userImport, needs: 'UserService/ImportUsers', below: 'users' },
   { path: 'acl', title: 'ACL', open: acl },
   { path: 'bans', title: 'Bans', open: bans },
-  { path: 'tokens', title: 'API tokens', open: tokens, needs: 'TokenService/ListTokens' },
+  { path: 'tokens', title: 'Tokens', open: tokens, needs: 'TokenService/ListTokens' },
 ];
 
 const THEME = 'carillon.theme';

@@ -365,7 +365,7 @@ test('the console is small', async () => {
 });
 
 test('a page of another origin calls nothing', async () => {
-  const site = createServer((_, response) => response.end('another site')).listen(0, plant.host);
+  const site = createServer((_, response) => response.end('another site')).listen(0, plant.host).unref();
   await once(site, 'listening');
   const tab = await open('', { role: null, url: `http://${plant.host}:${site.address().port}` });
   site.close().closeAllConnections();

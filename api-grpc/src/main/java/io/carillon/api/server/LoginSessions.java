@@ -80,7 +80,7 @@ public final class LoginSessions {
 
     Caller find(String authorization, String address) throws Refused {
         VerifiedLogin login = askIssuer(authorization, false);
-        Role role = Role.valueOf(login.getRole());
+        Role role = Role.of(login.getRole()).orElseThrow(LoginSessions::expired);
         AtomicLong checkedAt = new AtomicLong(System.nanoTime());
         // A stream checks its credentials for every message: too often for a round trip.
         Caller.Credentials credentials =
@@ -126,7 +126,7 @@ public final class LoginSessions {
         Role role = session.caller.credentials().currentRole();
         return VerifiedLogin.newBuilder()
                 .setUser(session.caller.name())
-                .setRole(role.name())
+                .setRole(role.toString())
                 .build();
     }
 
