@@ -117,6 +117,7 @@ final class DefaultsTest {
             mqtt.sessionExpiryMax 604800000
             mqtt.sessions.maxBytes 8589934592
             mqtt.sessions.maxBytesPerUser 0
+            mqtt.sessions.offlineInMemory 8192
             mqtt.sharedSubscriptions true
             mqtt.subscriptionIdentifiers true
             mqtt.topicAliasMax 32

@@ -51,6 +51,7 @@ final class TextFilesTest {
                     "io.carillon.admin.Backups",
                     "io.carillon.api.cli.Restoration",
                     "io.carillon.api.access.SocketTable",
+                    "io.carillon.node.BackupRestore",
                     "io.carillon.node.LastKnownTime",
                     "io.carillon.storage.rocks.DataDirectory",
                     "io.carillon.storage.rocks.Diagnosis");
