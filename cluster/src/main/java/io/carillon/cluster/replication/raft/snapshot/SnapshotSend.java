@@ -48,6 +48,7 @@ public final class SnapshotSend {
         int part;
         byte[] sent = {};
         long usedAtMillis;
+        boolean released;
 
         Transfer(long number, long index, int indexTerm, StateRows rows, long nowMillis) {
             this.number = number;
@@ -145,14 +146,14 @@ public final class SnapshotSend {
                         transfer.sent);
         long delayMillis = bandwidth.delayMillis(part.rows().length);
         if (delayMillis == 0) {
-            outbox.add(to, part);
+            transmit(to, transfer, part);
             return;
         }
         loop.schedule(
                 delayMillis,
                 () -> {
                     touched.run();
-                    outbox.add(to, part);
+                    transmit(to, transfer, part);
                 });
     }
 
@@ -175,6 +176,21 @@ public final class SnapshotSend {
     private void end(GroupMember to) {
         Transfer transfer = transfers.remove(to);
         if (transfer != null) {
+            release(transfer);
+        }
+    }
+
+    /** The last part stays, in case it is lost, but other transfers need not wait for that. */
+    private void transmit(GroupMember to, Transfer transfer, Message.Part part) {
+        outbox.add(to, part);
+        if (part.last()) {
+            release(transfer);
+        }
+    }
+
+    private void release(Transfer transfer) {
+        if (!transfer.released) {
+            transfer.released = true;
             transfer.rows.close();
             bandwidth.end();
         }
