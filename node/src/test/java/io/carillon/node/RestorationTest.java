@@ -80,6 +80,7 @@ final class RestorationTest {
         String largerThanAChunk = "x".repeat(700_000);
         try (Broker broker = start()) {
             retain(broker, largerThanAChunk);
+            ctl(broker).expect("", "user", "add", "meter", "--generate");
             ctl(broker).expect("^Backed up 16 shards", "cluster", "backup", file.toString());
             ctl(broker).expect(1, "already exists", "cluster", "backup", file.toString());
             ctl(broker).expect(2, "carillon --restore", restore(file.toString()));
@@ -98,6 +99,9 @@ final class RestorationTest {
         assertTrue(refusal.contains("has not finished"), refusal);
         assertTrue(restoreCluster(file).contains("0 sessions and 1 retained"));
         assertEquals(largerThanAChunk, retained());
+        try (Broker broker = start()) {
+            ctl(broker).expect(1, "user password meter", "user", "add", "meter", "--generate");
+        }
         assertTrue(restoreCluster(file).contains("already restored"));
     }
 
@@ -163,6 +167,7 @@ final class RestorationTest {
         List<String> sets =
                 List.of(
                         "node.name=alone",
+                        "auth.allowAnonymous=true",
                         "cluster.shards=" + shards,
                         "node.dataDir=" + data,
                         "listeners.tcp.bind=127.0.0.1:0",
