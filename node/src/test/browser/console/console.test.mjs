@@ -365,7 +365,9 @@ test('the console is small', async () => {
 });
 
 test('a page of another origin calls nothing', async () => {
-  const site = createServer((_, response) => response.end('another site')).listen(0, plant.host).unref();
+  const site = createServer((_, response) => response.end('another site'))
+    .listen(0, plant.host)
+    .unref();
   await once(site, 'listening');
   const tab = await open('', { role: null, url: `http://${plant.host}:${site.address().port}` });
   site.close().closeAllConnections();
@@ -421,7 +423,7 @@ test('a node that is killed shows; so does the end of the one that serves the pa
   await sees(part(tab, 'Nodes').getByRole('row', { name: /n3/ }), 'unreachable');
   await assertAccessible(tab);
   plant.kill(plant.nodes[0]);
-  await sees(tab.getByRole('alert'), 'this node does not answer');
+  await sees(tab.getByRole('alert'), 'this node is not responding');
   const survivor = await open('', { url: plant.nodes[1].url });
   await sees(survivor, 'No quorum: this node');
   await sees(survivor, 'Shards without quorum: 6');

@@ -27,7 +27,7 @@ export function managementTests(plant, open) {
     await press(tab, 'Add user');
     await fill(tab.getByRole('dialog'), { Name: 'ana', Description: MARKUP });
     await press(tab, 'Create');
-    await sees(tab.getByRole('dialog').getByRole('alert'), 'exists');
+    await sees(tab.getByRole('dialog').getByRole('alert'), 'user ana');
     await confirm(tab, 'Create', { Name: 'pump' });
     const secret = await takeSecret(tab);
     const user = rowOf(tab, 'pump');

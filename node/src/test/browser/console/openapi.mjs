@@ -33,6 +33,7 @@ const REQUESTS = {
   DiagnosisService_Trace: { clientId: 'api-2' },
   DiagnosisService_ListDisconnects: { clientId: 'api-1' },
   ClusterService_ResumeNode: { node: 'n1' },
+  RebalanceService_Rebalance: { dryRun: true },
   BanService_AddBan: { ban: { kind: 'CLIENT', value: 'api-8' } },
   BanService_LiftBan: { kind: 'CLIENT', value: 'api-8' },
   UserService_AddUser: { name: 'api2', password: btoa('a long secret') },
