@@ -114,9 +114,9 @@ function degraded({ cluster, shards }) {
     State: (each) =>
       hasQuorum(each) ? badge('warn', each.leader ? 'under-replicated' : 'no leader') : badge('bad', 'no quorum'),
     Leader: (each) => each.leader,
-    Replicas: ({ replicas }) =>
+    Replicas: ({ replicas, leader }) =>
       replicas
-        .map((each) => `${each.node} (${each.reachable ? (each.inSync ? 'in sync' : 'lagging') : 'down'})`)
+        .map((each) => `${each.node} (${each.reachable ? (each.inSync || !leader ? 'up' : 'lagging') : 'down'})`)
         .join(', '),
   };
   return all.length

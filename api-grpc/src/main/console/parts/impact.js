@@ -28,7 +28,7 @@ export async function reviewChange(question, change, success) {
     impact?.losses ?? [],
     {
       Client: (each) => name(each.clientId),
-      User: (each) => name(each.user),
+      User: (each) => (each.user ? name(each.user) : 'anonymous'),
       Loses: (each) => each.action,
       Topic: (each) => name(each.topic),
       'Denied by': (each) => visible(each.by),
@@ -41,6 +41,6 @@ export async function reviewChange(question, change, success) {
   const report = html`<h2>${question}</h2>
     ${warnings?.map((each) => html`<p class="notice warn">${visible(each)}</p>`)}
     ${missing({ missingNodes: impact?.incompleteNodes ?? [] })}
-    <p class="notice ${affected ? 'warn' : 'good'}">Dry run: ${verdict}</p>${losses}`;
+    <p class="notice ${affected ? 'warn' : 'good'}">${verdict}</p>${losses}`;
   return ask('Apply', report, [], async () => committed(success, await change(false)));
 }

@@ -99,6 +99,8 @@ export class TopicLevel {
       this.#search ? matches(this.#search, each) : each.startsWith(this.#prefix),
     );
     const { rows, next } = this.#merge(own);
+    // Pages follow the broker's order; a complete level reads better with 9 before 10.
+    if (!next && !this.#pager.token) rows.sort((a, b) => a.topic.localeCompare(b.topic, 'en', { numeric: true }));
     const list = rows.map((each) => html`<li>${this.#row(each)}${this.#expanded.get(each.topic)?.render(own)}</li>`);
     return html`<div class="level">
       ${missing(this.#pager.page)} ${this.#pager.controls(next)}

@@ -266,7 +266,7 @@ test('a sink is tested, paused and resumed, and shows its error', async () => {
   await sees(sinks, /^1 \(/);
   await press(tab, 'Resume');
   await sees(sinks, 'failing');
-  await sees(sinks, /answer.*503|503 /);
+  await sees(sinks, 'HTTP 503');
   plant.target.status = 200;
   await sees(sinks, 'running');
 });
