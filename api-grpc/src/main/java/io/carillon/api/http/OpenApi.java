@@ -94,6 +94,13 @@ public final class OpenApi {
                 route.verb().name().toLowerCase(Locale.ROOT)
                         + "_"
                         + route.path().replaceAll("\\W+", "_").replaceFirst("_$", "");
+        // Generators name an operation's parameter type ID + "Request", which must not be a
+        // message's name.
+        Descriptor request = call.getInputType();
+        if (!request.getFields().isEmpty()
+                && request.getName().equalsIgnoreCase(plainName.replace("_", "") + "Request")) {
+            plainName += "_resource";
+        }
         boolean plain = PlainRoutes.ALL.contains(route);
         Map<String, Object> operation =
                 object(
