@@ -20,6 +20,9 @@ import org.junit.jupiter.api.parallel.ResourceLocksProvider;
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(providers = WithOwnNodes.LockOfClass.class)
 public @interface WithOwnNodes {
+    /** The lock of classes that nearly saturate two cores, and would starve each other. */
+    String HEAVY = "heavy";
+
     /** A lock that nobody else wants: where there is one, JUnit runs what is below in order. */
     final class LockOfClass implements ResourceLocksProvider {
         @Override
