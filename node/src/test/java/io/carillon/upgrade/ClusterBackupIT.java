@@ -7,7 +7,6 @@ import io.carillon.testing.cluster.ClusterNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Every kind of stored state survives a backup and a restore into another topology. */
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
-@Order(0)
 @Tag("cluster")
 final class ClusterBackupIT {
     @TempDir Path folder;

@@ -20,7 +20,6 @@ import io.carillon.testing.cluster.ClusterNode;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** Upgrades the data of the last release without feature levels, rolls back, and finalizes. */
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
-@Order(0)
 @Tag("programs")
 final class FinalizeIT {
     private static final String ADDED = "added-while-mixed";

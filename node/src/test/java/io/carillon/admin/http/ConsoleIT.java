@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("programs")
 @WithOwnNodes
 @ResourceLock(WithOwnNodes.HEAVY)
-@Order(0)
 final class ConsoleIT {
     private static final long MINUTES_MAX = 15;
 
