@@ -28,6 +28,7 @@ public final class AccessWorkload implements AutoCloseable {
     private static final int RETRY_MILLIS = 200;
     private static final int LIFETIME_MILLIS = 2_000;
     private static final int RECHECK_SECONDS = 20;
+    private static final int DETECT_ATTEMPTS = 10;
 
     private interface Task {
         void run() throws InterruptedException, ExecutionException;
@@ -51,21 +52,32 @@ public final class AccessWorkload implements AutoCloseable {
     /** Returns null if the nodes' release or feature level has no stored users. */
     public static @Nullable AccessWorkload start(
             LoadContext context, AccessAdmin admin, Consumer<String> log) {
-        try {
-            admin.grant(
-                    context.brokers().address(0).getAddress(), "probe-0", Revocation.DELETE_USER);
-        } catch (StatusRuntimeException e) {
-            Status.Code code = e.getStatus().getCode();
-            if (code == Status.Code.UNIMPLEMENTED || code == Status.Code.FAILED_PRECONDITION) {
-                log.accept("not checking revocations: " + e.getMessage());
-                return null;
-            }
+        if (!isSupported(context.brokers().address(0).getAddress(), admin, log)) {
+            return null;
         }
         AccessWorkload workload = new AccessWorkload(context, admin, log);
         for (Revocation kind : Revocation.values()) {
             workload.spawn(() -> workload.loop(kind));
         }
         return workload;
+    }
+
+    /** A timeout of a cold node says nothing about its features, so the call is repeated. */
+    private static boolean isSupported(InetAddress node, AccessAdmin admin, Consumer<String> log) {
+        for (int attempt = 0; attempt < DETECT_ATTEMPTS; attempt++) {
+            try {
+                admin.grant(node, "probe-first-" + attempt, Revocation.DELETE_USER);
+                return true;
+            } catch (StatusRuntimeException e) {
+                Status.Code code = e.getStatus().getCode();
+                if (code == Status.Code.UNIMPLEMENTED || code == Status.Code.FAILED_PRECONDITION) {
+                    log.accept("not checking revocations: " + e.getMessage());
+                    return false;
+                }
+                log.accept("creating the first probe user failed: " + e.getMessage());
+            }
+        }
+        return true;
     }
 
     private void loop(Revocation kind) throws InterruptedException {
