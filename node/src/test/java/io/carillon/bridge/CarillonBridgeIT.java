@@ -151,19 +151,19 @@ final class CarillonBridgeIT {
     /** Two brokers that send each other all of a topic: a message goes round once, at most. */
     @Test
     void aCircleOfBridgesIsNoLoop() throws Exception {
-        int port = FreePorts.next();
+        int port = FreePorts.next(); int otherPort = FreePorts.next();
         try (BrokerProcess one =
                         start(
                                 "one",
                                 "node.name=one",
                                 "listeners.tcp.bind=127.0.0.1:" + port,
-                                "bridges.two.remotes=127.0.0.1:" + (port + 1),
+                                "bridges.two.remotes=127.0.0.1:" + otherPort,
                                 "bridges.two.topics=a/# out 1");
                 BrokerProcess two =
                         start(
                                 "two",
                                 "node.name=two",
-                                "listeners.tcp.bind=127.0.0.1:" + (port + 1),
+                                "listeners.tcp.bind=127.0.0.1:" + otherPort,
                                 "bridges.one.remotes=127.0.0.1:" + port,
                                 "bridges.one.topics=a/# out 1")) {
             awaitConnected(one);
