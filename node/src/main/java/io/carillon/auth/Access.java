@@ -108,6 +108,16 @@ public final class Access {
                 : new AuthResult.Refused(ReasonCode.NOT_AUTHORIZED, withdrawn);
     }
 
+    /** Whether users or rules are managed at run time, so that this node can fall behind. */
+    public boolean isReplicated() {
+        return accounts.isInUse();
+    }
+
+    /** See {@link AccountCheck#isCurrent}. */
+    public boolean isCurrent(Identity identity) {
+        return accounts.isCurrent(identity);
+    }
+
     public boolean hasStoredUsers() {
         return accounts.hasUsers();
     }

@@ -26,6 +26,16 @@ public interface AccountCheck {
     /** Why the client must not be connected, or null. Does not block. */
     @Nullable String whyDenied(Identity identity);
 
+    /** False until the first user or rule is stored. */
+    default boolean isInUse() {
+        return false;
+    }
+
+    /** False while this node may have missed a change to the client's access. Does not block. */
+    default boolean isCurrent(Identity identity) {
+        return true;
+    }
+
     /** False until the first user is stored. */
     default boolean hasUsers() {
         return false;

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,11 @@ import org.jspecify.annotations.Nullable;
  * Lets everybody in but the user {@code eve}; {@code secret/...} is for nobody. The method {@code
  * ECHO} challenges once and wants the challenge back. Answers when the test says so, if it wants.
  */
-final class FakeAccess implements Authorizer, EnhancedAuthenticator, BanCheck {
+final class FakeAccess implements Authorizer, EnhancedAuthenticator, BanCheck, AccountCheck {
     final List<Runnable> held = new ArrayList<>();
     boolean later;
+    boolean replicated;
+    boolean stale;
     long generation;
     String forbidden = "secret/";
     String withheld = "secret/";
@@ -41,13 +44,27 @@ final class FakeAccess implements Authorizer, EnhancedAuthenticator, BanCheck {
     @Nullable Instant expiry;
 
     Access access() {
-        return new Access(
-                this::authenticate,
-                List.of(this),
-                this,
-                this,
-                ClientIdRule.NONE,
-                AccountCheck.NONE);
+        return new Access(this::authenticate, List.of(this), this, this, ClientIdRule.NONE, this);
+    }
+
+    @Override
+    public CompletableFuture<Identity> attach(Identity identity) {
+        return CompletableFuture.completedFuture(identity);
+    }
+
+    @Override
+    public @Nullable String whyDenied(Identity identity) {
+        return null;
+    }
+
+    @Override
+    public boolean isInUse() {
+        return replicated;
+    }
+
+    @Override
+    public boolean isCurrent(Identity identity) {
+        return !stale;
     }
 
     private void authenticate(Login login, Consumer<AuthResult.Final> answer) {

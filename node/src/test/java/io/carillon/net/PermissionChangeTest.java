@@ -5,6 +5,7 @@ import static io.carillon.net.TestClient.properties;
 import static io.carillon.net.TestClient.publish;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.carillon.mqtt.packet.Disconnect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Pubrec;
@@ -38,6 +39,61 @@ final class PermissionChangeTest {
         broker.access.withhold("secret/");
         writer.send(publish("a/x", "3", QoS.AT_MOST_ONCE, 0));
         client.expect(publish("a/x", "3", QoS.AT_MOST_ONCE, 0));
+    }
+
+    private TestClient clientOfStaleNode() {
+        TestClient client = broker.open().in(MqttVersion.V5, "w");
+        broker.access.replicated = true;
+        broker.access.stale = true;
+        return client;
+    }
+
+    private void catchUp() {
+        broker.access.generation++;
+        broker.access.stale = false;
+        broker.pass(1_000);
+    }
+
+    @Test
+    void aStaleNodeAuthorizesAfterCatchingUp() {
+        TestClient reader = broker.open().in(MqttVersion.V5, "c").subscribed("#", QoS.AT_MOST_ONCE);
+        TestClient writer = clientOfStaleNode();
+        writer.send(
+                publish("b", "1", QoS.AT_MOST_ONCE, 0),
+                publish("a", "2", QoS.AT_LEAST_ONCE, 1),
+                publish("b", "3", QoS.AT_MOST_ONCE, 0));
+        broker.pass(1_000);
+        reader.expectNothing();
+
+        broker.access.forbidden = "a";
+        catchUp();
+
+        writer.expect(new Puback(1, ReasonCode.NOT_AUTHORIZED));
+        reader.expect(publish("b", "1", QoS.AT_MOST_ONCE, 0))
+                .expect(publish("b", "3", QoS.AT_MOST_ONCE, 0))
+                .expectNothing();
+    }
+
+    @Test
+    void aClientRevokedWhileItsNodeWasStaleCannotSubscribe() {
+        TestClient client = clientOfStaleNode();
+        client.send(TestClient.subscribe("a", SubscriptionOptions.of(QoS.AT_MOST_ONCE), 0))
+                .expectNothing();
+
+        broker.access.banned = "w";
+        catchUp();
+
+        assertEquals(ReasonCode.ADMINISTRATIVE_ACTION, client.expect(Disconnect.class).reason());
+    }
+
+    @Test
+    void aNodeThatStaysStaleSendsPublishersElsewhere() {
+        TestClient client = clientOfStaleNode();
+        client.send(publish("a", "1", QoS.AT_LEAST_ONCE, 1));
+
+        broker.pass(TestLimits.PUBLISH_TIMEOUT_MILLIS + 1_000);
+
+        assertEquals(ReasonCode.USE_ANOTHER_SERVER, client.expect(Disconnect.class).reason());
     }
 
     @Test

@@ -80,8 +80,7 @@ final class AccountCache implements MetadataStore.Watcher {
     /** The up-to-date account of a name. */
     CompletableFuture<UserAccount> load(String name) {
         UserAccount account = intern(name);
-        // In this order: a store that becomes current has notified its watchers first.
-        if (store.isCurrent(AccessTables.USERS, name) && isFresh(account)) {
+        if (isCurrent(account)) {
             return CompletableFuture.completedFuture(account);
         }
         return read(account)
@@ -90,6 +89,11 @@ final class AccountCache implements MetadataStore.Watcher {
                                 account.isRemoved()
                                         ? load(name)
                                         : CompletableFuture.completedFuture(account));
+    }
+
+    boolean isCurrent(UserAccount account) {
+        // In this order: a store that becomes current has notified its watchers first.
+        return store.isCurrent(AccessTables.USERS, account.name) && isFresh(account);
     }
 
     private boolean isFresh(UserAccount account) {

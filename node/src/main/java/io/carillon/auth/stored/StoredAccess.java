@@ -113,6 +113,26 @@ public final class StoredAccess implements AccountCheck {
         return !store.features().isAtLeast(FeatureLevel.V2) || store.isCurrent();
     }
 
+    @Override
+    public boolean isCurrent(Identity identity) {
+        if (!isCurrent()) {
+            return false;
+        }
+        return !(hasUsers
+                        && identity.account() instanceof UserAccount account
+                        && isStorable(account.name))
+                || accounts.isCurrent(account);
+    }
+
+    @Override
+    public boolean isInUse() {
+        return hasUsers || policy.restricts();
+    }
+
+    private static boolean isStorable(String name) {
+        return !name.isEmpty() && name.length() <= StoredUser.NAME_LENGTH_MAX;
+    }
+
     /**
      * While there are such reasons, an outdated node rejects logins at once, so that clients try
      * another.
@@ -137,7 +157,7 @@ public final class StoredAccess implements AccountCheck {
         return whenCurrent()
                 .thenCompose(
                         _ -> {
-                            if (name.isEmpty() || name.length() > StoredUser.NAME_LENGTH_MAX) {
+                            if (!isStorable(name)) {
                                 return CompletableFuture.completedFuture(
                                         new UserAccount(name, UserState.ABSENT));
                             }

@@ -140,6 +140,13 @@ public final class ConnectedStage implements Stage {
     @Override
     public void packet(Packet packet) {
         heard = true;
+        // Once per turn: a node that was paused or partitioned may have missed a revocation.
+        if (!demanding
+                && (packet instanceof Publish || packet instanceof Subscribe)
+                && broker.access().isReplicated()
+                && !confirmAccess(packet)) {
+            return;
+        }
         switch (packet) {
             case Publish message -> {
                 demanding = true;
@@ -179,6 +186,15 @@ public final class ConnectedStage implements Stage {
             publish = current;
         }
         return current;
+    }
+
+    private boolean confirmAccess(Packet packet) {
+        if (!broker.access().isCurrent(client.identity())) {
+            new AccessWait(connection, broker, client.identity()).hold(packet);
+            return false;
+        }
+        review();
+        return !connection.isClosed();
     }
 
     private ReAuthentication reAuthentication() {

@@ -59,6 +59,7 @@ public final class ClientConnection implements Watcher.Party {
     private @Nullable SlowReader slowReader;
     private Stage stage;
     private @Nullable DropHistory dropHistory;
+    private @Nullable Packet putBack;
     private boolean processing;
     private long bytesIn;
     private long messagesIn;
@@ -236,14 +237,9 @@ public final class ClientConnection implements Watcher.Party {
         processing = true;
         try {
             while (!closed && gate.isOpen()) {
-                Packet packet = input.next();
+                Packet packet = nextPacket();
                 if (packet == null) {
                     break;
-                }
-                deliveryLoop.received().add(packet);
-                Watcher watcher = deliveryLoop.watcher();
-                if (watcher != null) {
-                    watcher.packet(this, true, packet);
                 }
                 stage.packet(packet);
             }
@@ -268,6 +264,28 @@ public final class ClientConnection implements Watcher.Party {
         if (gone != null && gate.isOpen()) {
             closeSilently(gone);
         }
+    }
+
+    private @Nullable Packet nextPacket() throws MalformedPacket {
+        Packet packet = putBack;
+        if (packet != null) {
+            putBack = null;
+            return packet;
+        }
+        packet = input.next();
+        if (packet != null) {
+            deliveryLoop.received().add(packet);
+            Watcher watcher = deliveryLoop.watcher();
+            if (watcher != null) {
+                watcher.packet(this, true, packet);
+            }
+        }
+        return packet;
+    }
+
+    /** Hands the current packet to the stage again when the gate reopens. */
+    public void putBack(Packet packet) {
+        putBack = packet;
     }
 
     /** What waits for the client, or for us once there is no client, has a bound for all. */
@@ -429,7 +447,7 @@ public final class ClientConnection implements Watcher.Party {
         if (closed || gone != null) {
             return;
         }
-        if (gate.isOpen() || input.isEmpty()) {
+        if (gate.isOpen() || (input.isEmpty() && putBack == null)) {
             closeSilently(cause);
         } else {
             gone = cause;

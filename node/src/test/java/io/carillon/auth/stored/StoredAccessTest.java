@@ -6,9 +6,11 @@ import static io.carillon.mqtt.packet.ReasonCode.SERVER_UNAVAILABLE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.address.AddressGroups;
 import io.carillon.auth.Access;
@@ -129,7 +131,9 @@ final class StoredAccessTest {
     @Test
     void aStaleNodeDistrustsItsCacheAndCatchesUp() {
         Identity client = accepted(login());
+        assertTrue(access.isReplicated() && access.isCurrent(client));
         store.setCurrent(false);
+        assertFalse(access.isCurrent(client));
         assertEquals(SERVER_UNAVAILABLE, refused(login()));
         assertEquals(SERVER_UNAVAILABLE, refused(scram(secret)));
         stored.failFastWhile(() -> List.of("no quorum"));
