@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,6 +63,12 @@ public final class FailoverMain implements Callable<Integer> {
             description = "for the nodes' data and logs, which are kept (target/failover)")
     private Path work;
 
+    @Option(
+            names = "--fleet-data",
+            paramLabel = "DIRECTORY",
+            description = "keeps the enrolled offline devices, and reuses them in later runs")
+    private @Nullable Path fleetData;
+
     /** Sets the defaults that depend on {@code home}, the directory of this distribution. */
     public FailoverMain(Path home) {
         program = home.resolve("../../../node/target/carillon/bin/carillon").normalize();
@@ -89,11 +96,19 @@ public final class FailoverMain implements Callable<Integer> {
         NodeSpec spec = new NodeSpec(program, directory.resolve("nodes"), false, false, settings);
         try (WorkFolder _ = WorkFolder.lock(directory)) {
             Leftovers.clear();
+            FleetData data = fleetData == null ? null : new FleetData(fleetData, size);
+            if (data != null) {
+                data.fillIfMissing(spec);
+            }
             try (Nodes nodes = Nodes.withDefaultLimits(spec, Loopback.hosts(NODES));
                     FailoverRun run = new FailoverRun(nodes, size, seconds, settleSeconds)) {
                 System.out.println("starting " + nodes + " at " + nodes.addresses());
-                nodes.start();
-                boolean passed = run.run(steps);
+                if (data == null) {
+                    nodes.start();
+                } else {
+                    data.start(nodes, program);
+                }
+                boolean passed = run.run(steps, data != null);
                 System.out.printf(
                         "%s; the nodes' logs are in %s%n",
                         passed ? "All steps passed" : "Some steps FAILED", spec.folder());

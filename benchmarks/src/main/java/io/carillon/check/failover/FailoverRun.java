@@ -54,18 +54,26 @@ final class FailoverRun implements AutoCloseable {
     }
 
     /** Returns true if all steps stayed within their limits. */
-    boolean run(List<Step> steps) throws InterruptedException {
-        fleet.prepare();
+    boolean run(List<Step> steps, boolean enrolled) throws InterruptedException {
+        if (!enrolled) {
+            fleet.enrollOffline();
+        }
+        fleet.connectAndAge();
         fleet.startTraffic();
         try (LeaderMonitor _ = new LeaderMonitor(nodes, context)) {
             for (Step step : steps) {
                 run(step);
             }
+            fleet.verifyOffline();
         } catch (HarnessException e) {
             log("FAILED: " + e.getMessage());
             return false;
         }
         return passed;
+    }
+
+    void enrollOffline() throws InterruptedException {
+        fleet.enrollOffline();
     }
 
     private void run(Step step) throws InterruptedException {

@@ -11,12 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Takes a fleet through a run. Called by the run's thread; the clients run on the event loop. */
 public final class Fleet {
 
     private static final int WARM_UP_WINDOW = 1_000;
     private static final int TICK_MILLIS = 10;
+    private static final int OFFLINE_SAMPLE = 200;
     private static final int POLL_MILLIS = 250;
     private static final int TIMEOUT_CHECK_MILLIS = 5_000;
 
@@ -61,17 +63,48 @@ public final class Fleet {
 
     /** Creates the sessions, and delivers the initial reports and one broadcast. */
     public void prepare() throws InterruptedException {
-        every(
-                TIMEOUT_CHECK_MILLIS,
-                () -> {
-                    devices.forEach(FleetClient::checkTimeouts);
-                    backends.forEach(FleetClient::checkTimeouts);
-                });
-        List<Device> connected = devices.subList(0, size.connected());
+        enrollOffline();
+        connectAndAge();
+    }
+
+    /** Creates the sessions of the devices that stay offline. */
+    public void enrollOffline() throws InterruptedException {
+        List<Device> offline = devices.subList(size.connected(), size.devices());
+        Future<?> timeouts = checkTimeouts(offline);
         bulk.forEach(
                 "offline devices enrolled",
-                devices.subList(size.connected(), size.devices()),
+                offline,
                 device -> device.connect().thenCompose(_ -> device.disconnect()));
+        timeouts.cancel(false);
+    }
+
+    private Future<?> checkTimeouts(List<? extends FleetClient> clients) {
+        return every(TIMEOUT_CHECK_MILLIS, () -> clients.forEach(FleetClient::checkTimeouts));
+    }
+
+    /**
+     * Connects a sample of the offline devices, which must get the broadcast from their stored
+     * sessions.
+     */
+    public void verifyOffline() throws InterruptedException {
+        int stride = Math.max(1, (size.devices() - size.connected()) / OFFLINE_SAMPLE);
+        List<Device> sample =
+                IntStream.iterate(size.connected(), i -> i < size.devices(), i -> i + stride)
+                        .limit(OFFLINE_SAMPLE)
+                        .mapToObj(devices::get)
+                        .toList();
+        var _ = checkTimeouts(sample);
+        bulk.forEach("offline devices connected", sample, FleetClient::connect);
+        bulk.await(
+                "offline devices received the broadcast",
+                sample.size(),
+                () -> count(sample, Device::hasBroadcast));
+    }
+
+    /** Connects the other devices, and delivers the initial reports and one broadcast. */
+    public void connectAndAge() throws InterruptedException {
+        var _ = checkTimeouts(online);
+        List<Device> connected = devices.subList(0, size.connected());
         bulk.forEach("devices connected", connected, FleetClient::connect);
         bulk.forEach("backends connected", backends, FleetClient::connect);
 
@@ -190,6 +223,7 @@ public final class Fleet {
 
     /** Removes all sessions and retained messages of the fleet from the brokers. */
     public void delete() throws InterruptedException {
+        var _ = checkTimeouts(devices);
         bulk.forEach("backends deleted", backends, FleetClient::delete);
         bulk.forEach("devices deleted", devices, FleetClient::delete);
     }
