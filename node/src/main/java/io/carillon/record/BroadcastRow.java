@@ -9,9 +9,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message for many evicted sessions, stored once until all their queues have it.
+ * A message for many sessions, stored once until all their queues have it.
  *
- * @param filters the filters of evicted sessions that match its topic
+ * @param filters the filters of evicted sessions that match its topic; none if it is for the
+ *     sessions in the heap
  */
 public record BroadcastRow(
         long number,
@@ -20,6 +21,10 @@ public record BroadcastRow(
         boolean retain,
         @Nullable String publisherId,
         Set<String> filters) {
+    public boolean isForLoaded() {
+        return filters.isEmpty();
+    }
+
     public byte[] encode() {
         FieldWriter out =
                 EvictedRow.writer()

@@ -25,8 +25,12 @@ public sealed interface ShardRecord {
         }
     }
 
-    /** The session is gone, with its subscriptions, its queue and what it received. */
-    record SessionRemoved(long session) implements ShardRecord {}
+    /**
+     * A session is deleted. Its queue is empty.
+     *
+     * @param rows the deletions of its subscriptions and QoS 2 state; null to delete them by range
+     */
+    record SessionRemoved(long session, @Nullable List<RowChange> rows) implements ShardRecord {}
 
     record SubscriptionSaved(long session, Subscription subscription) implements ShardRecord {}
 

@@ -15,6 +15,7 @@ import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
+import io.carillon.shard.evict.LoadedFanOut;
 import io.carillon.shard.queue.RetainedFeed;
 import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.state.Client;
@@ -31,8 +32,10 @@ final class ClientCommands {
     private final ShardContext shard;
     private final SendScheduler scheduler;
     private final SubscriptionCheck check;
+    private final LoadedFanOut broadcasts;
 
-    ClientCommands(ShardContext shard, SendScheduler scheduler) {
+    ClientCommands(ShardContext shard, SendScheduler scheduler, LoadedFanOut broadcasts) {
+        this.broadcasts = broadcasts;
         this.shard = shard;
         this.scheduler = scheduler;
         this.check = new SubscriptionCheck(shard);
@@ -40,6 +43,7 @@ final class ClientCommands {
 
     void subscribe(Client client, DurableSession session, SubscribeCommand command) {
         shard.journal().requireRoom();
+        broadcasts.catchUp(List.of(client));
         ClientEffects effects = new ClientEffects(shard, client);
         List<ReasonCode> reasons = new ArrayList<>();
         List<Subscription> retained = new ArrayList<>();
@@ -112,6 +116,9 @@ final class ClientCommands {
 
     private void feed(Client client, DurableSession session, List<Subscription> subscriptions) {
         if (client.session == session) {
+            if (shard.journal().takesMore()) {
+                broadcasts.catchUp(List.of(client));
+            }
             RetainedFeed.of(shard, client, session, scheduler).add(subscriptions);
         }
     }
@@ -133,6 +140,7 @@ final class ClientCommands {
     private void unsubscribe(
             Client client, DurableSession session, Unsubscribe packet, ClientEffects effects) {
         shard.journal().requireRoom();
+        broadcasts.catchUp(List.of(client));
         List<ReasonCode> reasons = new ArrayList<>();
         for (String filter : packet.filters()) {
             Subscription removed = session.unsubscribe(filter, effects);

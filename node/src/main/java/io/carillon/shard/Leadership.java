@@ -81,7 +81,7 @@ final class Leadership {
         this.queueRounds = new QueueSampler(context);
         this.sessions = new Sessions(context);
         this.attachments = new Attachments(context, sessions, scheduler);
-        this.commands = new ClientCommands(context, scheduler);
+        this.commands = new ClientCommands(context, scheduler, sessions.evicted().loadedFanOut());
         this.deduplication = new DeduplicationTable(context);
         this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
         this.retaining = new RetainedStore(context, deduplication);

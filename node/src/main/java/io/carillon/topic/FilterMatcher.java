@@ -6,6 +6,9 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Tells which topics one filter matches, by the trie's own walk; of a shared subscription that
@@ -36,6 +39,24 @@ public final class FilterMatcher {
         SubscriptionOptions options = SubscriptionOptions.of(QoS.AT_MOST_ONCE);
         tree.grow(filter.pattern().getBytes(StandardCharsets.UTF_8))
                 .put(new Target(ANYBODY, new Subscription(filter, options, 0)));
+    }
+
+    /** The texts of the non-shared filters that match the topic. */
+    public static Set<String> matching(Collection<Subscription> subscriptions, Topic topic) {
+        Set<String> filters = new HashSet<>();
+        for (Subscription each : subscriptions) {
+            if (!each.filter().isShared() && matches(each.filter(), topic)) {
+                filters.add(each.filter().text());
+            }
+        }
+        return filters;
+    }
+
+    private static boolean matches(TopicFilter filter, Topic topic) {
+        FilterShape shape = FilterShape.of(filter);
+        return shape == null
+                ? new FilterMatcher(filter).matches(topic)
+                : filter.text().equals(shape.filterFor(topic));
     }
 
     public boolean matches(Topic topic) {

@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class SummaryPage {
     public static final int SESSIONS_MAX = 32;
     private static final int SESSION_FILTERS_MAX = 100;
+    private static final int FILTER_BYTES = 7;
 
     /** What the summary keeps of a filter. */
     public record Fingerprint(FilterShape shape, long hash) {
         /** Null if the filter has no shape. */
-        private static @Nullable Fingerprint of(TopicFilter filter) {
+        public static @Nullable Fingerprint of(TopicFilter filter) {
             FilterShape shape = FilterShape.of(filter);
             return shape == null
                     ? null
@@ -77,7 +79,8 @@ public final class SummaryPage {
                 sessions.values().stream().flatMap(List::stream).map(Fingerprint::shape).toList();
         List<FilterShape> shapes = all.stream().distinct().toList();
         ByteBuffer out =
-                ByteBuffer.allocate(3 + 8 * shapes.size() + 9 * sessions.size() + 7 * all.size());
+                ByteBuffer.allocate(
+                        3 + 8 * shapes.size() + 9 * sessions.size() + FILTER_BYTES * all.size());
         out.put((byte) 0).putChar((char) shapes.size());
         shapes.forEach(shape -> out.putLong(shape.bits()));
         sessions.forEach(
@@ -98,13 +101,19 @@ public final class SummaryPage {
      */
     public static NavigableMap<Long, List<Fingerprint>> decode(String page) {
         try {
-            return decode(ByteBuffer.wrap(page.getBytes(StandardCharsets.ISO_8859_1)));
+            return decode(page, _ -> true);
         } catch (BufferUnderflowException | IndexOutOfBoundsException _) {
             throw new InvalidTopic("malformed route summary page");
         }
     }
 
-    private static NavigableMap<Long, List<Fingerprint>> decode(ByteBuffer in) {
+    /** The filters of one session in a well-formed page. */
+    public static List<Fingerprint> decode(String page, long session) {
+        return decode(page, each -> each == session).getOrDefault(session, List.of());
+    }
+
+    private static NavigableMap<Long, List<Fingerprint>> decode(String page, LongPredicate wanted) {
+        ByteBuffer in = ByteBuffer.wrap(page.getBytes(StandardCharsets.ISO_8859_1));
         in.get();
         List<FilterShape> shapes = new ArrayList<>();
         for (int left = in.getChar(); left > 0; left--) {
@@ -112,9 +121,15 @@ public final class SummaryPage {
         }
         NavigableMap<Long, List<Fingerprint>> sessions = new TreeMap<>();
         while (in.hasRemaining()) {
+            long session = in.getLong();
+            int count = Byte.toUnsignedInt(in.get());
+            if (!wanted.test(session)) {
+                in.position(in.position() + FILTER_BYTES * count);
+                continue;
+            }
             List<Fingerprint> filters = new ArrayList<>();
-            sessions.put(in.getLong(), filters);
-            for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
+            sessions.put(session, filters);
+            for (int left = count; left > 0; left--) {
                 FilterShape shape = shapes.get(in.getChar());
                 long hash =
                         Byte.toUnsignedLong(in.get()) << 32 | Integer.toUnsignedLong(in.getInt());

@@ -133,6 +133,18 @@ public final class TopicTrie {
     }
 
     /**
+     * Adds a subscription that stays in the {@link #summary} for as long as it exists, so peers
+     * need no route for it.
+     */
+    public void subscribeSummarized(Subscriber subscriber, Subscription subscription) {
+        byte[] pattern = patternOf(subscription.filter());
+        synchronized (writing) {
+            writer.addSummarized(
+                    new Target(subscriber, subscription), subscription.filter(), pattern);
+        }
+    }
+
+    /**
      * Removes the subscription of a subscriber with this very filter [MQTT-3.10.4-1]
      * [MQTT3-3.10.4-1].
      *

@@ -1,6 +1,8 @@
 package io.carillon.topic;
 
 import io.carillon.mqtt.packet.TopicFilter;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,13 @@ final class Writer {
     private final @Nullable DeliveryLoops deliveryLoops;
 
     private final FilterListener listener;
+
+    /**
+     * Filters whose only subscriber in a party is summarized, and that the listener has not heard
+     * of.
+     */
+    private final Set<PartyFilter> unannounced = new HashSet<>();
+
     private long subscriptions;
     private long sharedSubscriptions;
     private long routes;
@@ -26,6 +35,8 @@ final class Writer {
 
     /** Changed by the writer alone, read by any thread. */
     private volatile int groups;
+
+    private record PartyFilter(int party, String filter) {}
 
     Writer(@Nullable DeliveryLoops deliveryLoops, FilterListener listener) {
         this.deliveryLoops = deliveryLoops;
@@ -57,7 +68,7 @@ final class Writer {
         Node node = tree.grow(pattern);
         Target replaced;
         if (filter.group() == null) {
-            replaced = put(node, target, filter, pattern);
+            replaced = put(node, target, filter, pattern, false);
         } else {
             SharedGroup group = groupAt(node, filter.group(), filter, pattern);
             replaced = group.join(target);
@@ -69,6 +80,12 @@ final class Writer {
             count(target.subscriber(), filter, 1);
         }
         return replaced;
+    }
+
+    void addSummarized(Target target, TopicFilter filter, byte[] pattern) {
+        if (put(tree.grow(pattern), target, filter, pattern, true) == null) {
+            count(target.subscriber(), filter, 1);
+        }
     }
 
     /** Has so many members elsewhere from now on; false if the group had some of the stand-in. */
@@ -116,7 +133,8 @@ final class Writer {
         }
     }
 
-    private @Nullable Target put(Node node, Target target, TopicFilter filter, byte[] pattern) {
+    private @Nullable Target put(
+            Node node, Target target, TopicFilter filter, byte[] pattern, boolean summarized) {
         Target replaced = node.find(target.subscriber());
         if (replaced != null && replaced.isLike(target)) {
             return replaced;
@@ -130,7 +148,11 @@ final class Writer {
         node.put(target);
         changed(pattern);
         filters += first ? 1 : 0;
-        if (firstOfParty) {
+        if (firstOfParty && summarized) {
+            unannounced.add(new PartyFilter(party, filter.text()));
+            return replaced;
+        }
+        if (firstOfParty || takeUnannounced(party, filter)) {
             listener.first(party, filter);
         }
         reportPartitions(node, target.subscriber(), filter, before);
@@ -147,11 +169,17 @@ final class Writer {
         filters -= node.hasTargets() ? 0 : 1;
         int party = partyOf(subscriber);
         if (deliveryLoops != null && party >= 0 && !node.hasTargets(deliveryLoops, party)) {
-            listener.last(party, filter);
+            if (!takeUnannounced(party, filter)) {
+                listener.last(party, filter);
+            }
         } else {
             reportPartitions(node, subscriber, filter, before);
         }
         return true;
+    }
+
+    private boolean takeUnannounced(int party, TopicFilter filter) {
+        return !unannounced.isEmpty() && unannounced.remove(new PartyFilter(party, filter.text()));
     }
 
     private Partitions partitionsAt(Node node, Subscriber subscriber) {

@@ -20,6 +20,8 @@ final class CountingStore implements Store {
     /** The most tombstones within the bounds of one cursor, as if nothing were ever compacted. */
     int mostTombstones;
 
+    int rangeDeletions;
+
     private final class Recording implements Batch {
         final Batch batch = store.newBatch();
 
@@ -42,6 +44,7 @@ final class CountingStore implements Store {
 
         @Override
         public void deleteRange(Space space, byte[] from, byte[] to) {
+            rangeDeletions++;
             batch.deleteRange(space, from, to);
         }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Devices come, go and change filters while crashes cut evictions and fan-outs at any step. */
 class EvictionModelTest {
-    private static final int DEVICES = 12;
+    private static final int DEVICES = 24;
     private static final List<String> FILTERS =
             List.of("a/#", "a/+", "+/1", "b/1", "b/2", "b/3", "b/4");
     private static final List<String> TOPICS = List.of("a/1", "a/2", "b/1", "b/2", "b/3", "b/4");
@@ -49,7 +49,8 @@ class EvictionModelTest {
                 case 0 ->
                         visit(
                                 devices.get(random.nextInt(DEVICES)),
-                                FILTERS.get(random.nextInt(FILTERS.size())));
+                                FILTERS.get(random.nextInt(FILTERS.size())),
+                                random.nextInt(3) == 0);
                 case 1, 2, 3 ->
                         publish(
                                 TOPICS.get(random.nextInt(TOPICS.size())),
@@ -58,7 +59,7 @@ class EvictionModelTest {
             }
         }
         for (Device device : devices) {
-            visit(device, "c");
+            visit(device, "c", true);
             TestClient.durable(node, device.id()).endSession();
         }
         node.advanceSeconds(30);
@@ -83,7 +84,7 @@ class EvictionModelTest {
 
     private void publish(String topic, String payload) {
         TestNode.TestReceipt receipt = node.publish(topic, payload, QoS.EXACTLY_ONCE);
-        node.run();
+        node.runUntilAnswered(receipt);
         assertFalse(receipt.outcome().isError());
         for (Device device : devices) {
             if (device.filters().stream()
@@ -96,7 +97,7 @@ class EvictionModelTest {
         }
     }
 
-    private void visit(Device device, String toggled) {
+    private void visit(Device device, String toggled, boolean leaves) {
         TestClient client = TestClient.durable(node, device.id());
         assertEquals(
                 device.due(),
@@ -112,6 +113,9 @@ class EvictionModelTest {
             device.filters().add(toggled);
             client.subscribe(toggled, QoS.EXACTLY_ONCE);
         }
-        client.leave();
+        node.run();
+        if (leaves) {
+            client.leave();
+        }
     }
 }

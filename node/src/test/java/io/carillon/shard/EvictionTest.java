@@ -127,6 +127,67 @@ class EvictionTest {
         assertEquals(List.of(), node.rows(Spaces.QUEUES, Spaces.MESSAGES, Spaces.REFERENCES));
     }
 
+    private List<TestClient> connect(int devices) {
+        return IntStream.range(0, devices)
+                .mapToObj(i -> TestClient.durable(node, "d" + i).subscribe("all/+", AT_LEAST_ONCE))
+                .toList();
+    }
+
+    @Test
+    void aBroadcastToConnectedClientsIsSlicedAndContinuesAfterACrash() {
+        connect(1_500);
+        node.runUntilAnswered(node.publish("all/a", "1", AT_LEAST_ONCE));
+        node.runUntil(() -> node.metrics.queued.sum() > 700);
+        assertTrue(node.metrics.queued.sum() < 1_500);
+
+        node = node.crash();
+        publish("all/b", "2");
+
+        assertEquals(0, node.metrics.broadcastsPending.get());
+        for (int i = 0; i < 1_500; i++) {
+            assertEquals(
+                    List.of("all/a=1", "all/b=2"),
+                    TestClient.durable(node, "d" + i).takeAndAcknowledge().stream()
+                            .map(line -> line.split(" ", -1)[1])
+                            .toList());
+        }
+    }
+
+    @Test
+    void nothingOvertakesABroadcastToConnectedClients() {
+        List<TestClient> devices = connect(10);
+        TestClient first = devices.getFirst().subscribe("own", AT_LEAST_ONCE);
+        TestClient late = TestClient.durable(node, "late");
+
+        node.publish("all/a", "1", AT_LEAST_ONCE);
+        node.publish("own", "2", AT_LEAST_ONCE);
+        late.subscribe("all/+", AT_LEAST_ONCE);
+
+        assertEquals(List.of("publish all/a=1 q1 #1", "publish own=2 q1 #2"), first.take());
+        assertEquals(List.of("publish all/a=1 q1 #1"), devices.getLast().take());
+        assertEquals(List.of(), late.take());
+    }
+
+    @Test
+    void endingASessionWritesNoRangeDeletion() {
+        enroll(1);
+        List<CountingStore> stores = new ArrayList<>();
+        node =
+                node.reopen(
+                        0,
+                        SETTINGS,
+                        store -> {
+                            stores.add(new CountingStore(store));
+                            return stores.getFirst();
+                        });
+
+        TestClient.durable(node, "d0").endSession();
+        node.advanceSeconds(2);
+
+        node.assertEmptyStore();
+        assertEquals(0, stores.getFirst().rangeDeletions);
+    }
+
     @Test
     void aLargeBroadcastIsStoredOnce() {
         enroll(400);

@@ -88,6 +88,24 @@ class ReshardTest {
     }
 
     @Test
+    void loadedSessionsGetPendingBroadcastsOnce() throws IOException {
+        node = TestNode.start(oldShards, TestNode.evicting(TestNode.SETTINGS, 0));
+        subscribeDevices();
+        TestClient.durable(node, "d0").subscribe("own", QoS.AT_LEAST_ONCE).vanish();
+        TestNode.TestReceipt receipt = node.publish("all", "pending", QoS.EXACTLY_ONCE);
+        node.publish("own", "after", QoS.AT_LEAST_ONCE);
+        node.runUntilAnswered(receipt);
+        assertEquals(oldShards, node.metrics.broadcastsPending.get());
+
+        restore(storedRows());
+
+        assertEquals(List.of("all=pending", "own=after"), received(TestClient.durable(node, "d0")));
+        for (int i = 1; i < DEVICES; i++) {
+            assertEquals(List.of("all=pending"), received(TestClient.durable(node, "d" + i)));
+        }
+    }
+
+    @Test
     void evictedSessionsStillExpire() throws IOException {
         evictDevices();
         reshard();
@@ -219,6 +237,10 @@ class ReshardTest {
     /** The rows of each shard. */
     private List<byte[]> snapshot() {
         node.run();
+        return storedRows();
+    }
+
+    private List<byte[]> storedRows() {
         List<byte[]> shards = new ArrayList<>();
         for (int i = 0; i < oldShards; i++) {
             try (StateRows rows = new StateRows(node.memory, node.shards.shard(i).ranges())) {

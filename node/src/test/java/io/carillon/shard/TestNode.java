@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -275,6 +276,19 @@ final class TestNode {
         assertEquals(0, metrics.retainedMessages.get());
         assertEquals(0, metrics.retainedBytes.get());
         assertEquals(0, trie.subscriptionCount());
+    }
+
+    /** Runs single turns, and leaves the work that follows undone. */
+    void runUntil(BooleanSupplier condition) {
+        for (int turn = 0; !condition.getAsBoolean(); turn++) {
+            assertTrue(turn < 10_000, "the condition was never met");
+            committer.runTurn();
+            loops.forEach(ManualLoop::runTurn);
+        }
+    }
+
+    void runUntilAnswered(TestReceipt receipt) {
+        runUntil(() -> receipt.outcome() != null);
     }
 
     /** No task of a loop threw: what fails must be told to its sender, not left to the loop. */

@@ -72,6 +72,20 @@ class PartyTest {
                         }
                     });
 
+    @Test
+    void aSummarizedFilterIsAnnouncedOnlyForAnotherSubscriber() {
+        TestSubscriber loaded = new TestSubscriber(2, "loaded");
+        trie.subscribeSummarized(loaded, TestSubscriber.to("a"));
+        trie.subscribeSummarized(loaded, TestSubscriber.to("b"));
+        trie.subscribe(loaded, TestSubscriber.to("a"));
+        assertEquals(Map.of(), told);
+
+        trie.subscribe(new TestSubscriber(2, "new"), TestSubscriber.to("b"));
+        trie.unsubscribe(loaded, TopicFilter.of("a"));
+        trie.unsubscribe(loaded, TopicFilter.of("b"));
+        assertEquals(Map.of(LANES.partyOfLoop(2) + " b", "wanted"), told);
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void eachPartyIsToldExactly(long seed) {

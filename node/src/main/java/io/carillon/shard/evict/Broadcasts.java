@@ -1,7 +1,5 @@
 package io.carillon.shard.evict;
 
-import static io.carillon.shard.store.EvictedKeys.BROADCAST;
-
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.BroadcastRow;
@@ -9,6 +7,7 @@ import io.carillon.record.ShardRecord.RowsChanged;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.ShardStopped;
 import io.carillon.topic.Target;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -21,10 +20,11 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The stored broadcasts that some evicted sessions still lack. A session catches up on them, in
- * order, when it is loaded or when {@link FanOut} reaches it.
+ * The stored broadcasts that some sessions still lack. A shard has one backlog for its evicted
+ * sessions ({@link FanOut}) and one for those in the heap ({@link LoadedFanOut}).
  */
 final class Broadcasts {
     private static final int PENDING_MAX = 8_192;
@@ -42,6 +42,7 @@ final class Broadcasts {
 
     private final ShardContext shard;
     private final EvictedStore store;
+    private final char kind;
     private final NavigableMap<Long, BroadcastRow> pending = new TreeMap<>();
 
     /** The block of each large broadcast. */
@@ -50,18 +51,19 @@ final class Broadcasts {
     private final Deque<Runnable> heldAcknowledgements = new ArrayDeque<>();
     private long bytes;
 
-    Broadcasts(ShardContext shard, EvictedStore store) {
+    Broadcasts(ShardContext shard, EvictedStore store, char kind) {
+        this.kind = kind;
         this.shard = shard;
         this.store = store;
     }
 
     /** Returns true if more may be left. */
     boolean loadSlice() {
-        byte[] from = store.keys.key(BROADCAST, pending.isEmpty() ? 0 : pending.lastKey() + 1);
+        byte[] from = store.keys.key(kind, pending.isEmpty() ? 0 : pending.lastKey() + 1);
         List<BroadcastRow> slice =
                 store.scan(
                         from,
-                        store.keys.end(BROADCAST),
+                        store.keys.end(kind),
                         SLICE_ROWS,
                         (_, value) -> BroadcastRow.decode(value));
         slice.forEach(this::remember);
@@ -72,13 +74,20 @@ final class Broadcasts {
         List.copyOf(pending.values()).forEach(this::forget);
     }
 
+    Collection<BroadcastRow> pendingFrom(long number) {
+        return pending.tailMap(number).values();
+    }
+
     /** Oldest first. */
     Collection<BroadcastRow> pending() {
         return pending.values();
     }
 
-    boolean isFull() {
-        return pending.size() >= PENDING_MAX || bytes >= shard.settings().memoryBytesMax();
+    void requireRoom() {
+        if (pending.size() >= PENDING_MAX || bytes >= shard.settings().memoryBytesMax()) {
+            shard.metrics().refused.increment();
+            throw new ShardStopped("too many broadcasts are pending");
+        }
     }
 
     boolean isCrowded() {
@@ -86,7 +95,9 @@ final class Broadcasts {
                 || bytes >= shard.settings().memoryBytesMax() / CROWDED_PART;
     }
 
-    void add(Publication publication, Set<String> filters) {
+    /** Returns the receipt to use. */
+    @Nullable Receipt add(Publication publication, Set<String> filters, @Nullable Receipt receipt) {
+        boolean crowded = isCrowded();
         BroadcastRow broadcast =
                 new BroadcastRow(
                         store.totals().nextBroadcast(),
@@ -98,13 +109,14 @@ final class Broadcasts {
         store.gather(broadcast);
         remember(broadcast);
         shard.journal().whenDurable(() -> {}, () -> forget(broadcast));
+        return receipt != null && crowded ? delayed(receipt) : receipt;
     }
 
     /**
      * Backpressure: delays the acknowledgement until the backlog shrinks, for a few seconds at
      * most.
      */
-    Receipt delayed(Receipt receipt) {
+    private Receipt delayed(Receipt receipt) {
         return outcome -> {
             if (outcome != ReasonCode.SUCCESS || !isCrowded()) {
                 receipt.done(outcome);
@@ -129,7 +141,7 @@ final class Broadcasts {
                 .append(
                         new RowsChanged(
                                 done.stream()
-                                        .map(each -> store.keys.deletion(BROADCAST, each.number()))
+                                        .map(each -> store.keys.deletion(kind, each.number()))
                                         .toList()));
         done.forEach(this::forget);
         if (!isCrowded()) {
@@ -145,7 +157,12 @@ final class Broadcasts {
                 Map<EvictedQueue, Target> receivers = receivers(broadcast, queues);
                 if (!receivers.isEmpty()) {
                     written = true;
-                    enqueue(broadcast, receivers);
+                    enqueue(
+                            broadcast,
+                            receivers.size(),
+                            () ->
+                                    receivers.forEach(
+                                            (queue, target) -> queue.add(broadcast, target)));
                 }
             }
         } finally {
@@ -168,12 +185,11 @@ final class Broadcasts {
         return receivers;
     }
 
-    private void enqueue(BroadcastRow broadcast, Map<EvictedQueue, Target> receivers) {
+    /** Runs what adds the queue entries, so that they share a stored copy. */
+    void enqueue(BroadcastRow broadcast, int receivers, Runnable additions) {
         Message message = broadcast.message();
-        Runnable additions =
-                () -> receivers.forEach((queue, target) -> queue.add(broadcast, target));
         if (message.bytes() < OWN_BLOCK_BYTES_MIN) {
-            shard.queues().begin(message, receivers.size() > 1, false);
+            shard.queues().begin(message, receivers > 1, false);
             additions.run();
         } else {
             long block = Objects.requireNonNullElse(blocks.remove(broadcast.number()), 0L);

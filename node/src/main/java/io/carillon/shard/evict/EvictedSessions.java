@@ -12,8 +12,10 @@ import io.carillon.shard.evict.EvictedStore.Subscribed;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.EvictedKeys;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.store.StateReader;
+import io.carillon.topic.SummaryPage;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
 import java.util.ArrayList;
@@ -38,6 +40,7 @@ public final class EvictedSessions {
     private final SummaryPages summary;
     private final Broadcasts broadcasts;
     private final FanOut fanOut;
+    private final LoadedFanOut loadedFanOut;
     private final Evictor evictor;
 
     /** The first evicted subscribers of recent filters, so that a busy topic reads no index. */
@@ -63,13 +66,33 @@ public final class EvictedSessions {
         this.host = host;
         this.store = new EvictedStore(shard);
         this.summary = new SummaryPages(shard, store);
-        this.broadcasts = new Broadcasts(shard, store);
+        this.broadcasts = new Broadcasts(shard, store, EvictedKeys.BROADCAST);
+        this.loadedFanOut = new LoadedFanOut(shard, store);
         this.fanOut = new FanOut(shard, store, broadcasts);
         this.evictor = new Evictor(shard, summary, this::evict, host::isClockSteady);
     }
 
     public EvictedStore store() {
         return store;
+    }
+
+    public LoadedFanOut loadedFanOut() {
+        return loadedFanOut;
+    }
+
+    /**
+     * Puts a restored session into the trie, without announcing the filters that the summary has.
+     */
+    public void subscribe(DurableSubscriber subscriber) {
+        List<SummaryPage.Fingerprint> known = summary.of(subscriber.session().row().session());
+        for (Subscription each : subscriber.session().subscriptions().values()) {
+            SummaryPage.Fingerprint filter = SummaryPage.Fingerprint.of(each.filter());
+            if (filter != null && known.contains(filter)) {
+                shard.trie().subscribeSummarized(subscriber, each);
+            } else {
+                shard.trie().subscribe(subscriber, each);
+            }
+        }
     }
 
     public Evictor evictor() {
@@ -80,19 +103,21 @@ public final class EvictedSessions {
     public boolean loadSlice() {
         store.open();
         used = !summary.isEmpty();
-        return summary.loadSlice() || broadcasts.loadSlice();
+        return summary.loadSlice() || broadcasts.loadSlice() || loadedFanOut.broadcasts.loadSlice();
     }
 
     /** Leaves the trie and the metrics; returns true if more is left. */
     public boolean unloadSlice() {
         store.close();
         broadcasts.unload();
+        loadedFanOut.broadcasts.unload();
         return summary.unloadSlice();
     }
 
     /** Called about once a second. */
     public void tick() {
         fanOut.wake();
+        loadedFanOut.wake();
         evictor.run();
     }
 
@@ -122,6 +147,7 @@ public final class EvictedSessions {
         DurableSession session = queue.session;
         new StateReader(shard.number(), shard.store()).exchanges(session);
         broadcasts.catchUp(List.of(queue));
+        long nextBroadcast = loadedFanOut.skipPending(session.row().session());
         store.remove(queue.row(), session.subscriptions().values());
         if (session.outbox().isLoaded()) {
             long last = session.outbox().nextSeq() - 1;
@@ -129,12 +155,14 @@ public final class EvictedSessions {
         }
         session.subscriptions().keySet().forEach(subscribers::remove);
         Client client = host.adopt(session);
+        client.requireSubscriber().nextBroadcast = nextBroadcast;
         client.answered = row.answered();
         shard.metrics().sessionLoads.increment();
         return client;
     }
 
     private void evict(List<Client> clients) {
+        loadedFanOut.catchUp(clients);
         store.add(clients);
         used = true;
         subscribers.clear();
@@ -184,10 +212,7 @@ public final class EvictedSessions {
             clientIds.forEach(this::load);
             return Set.of();
         }
-        if (broadcasts.isFull()) {
-            shard.metrics().refused.increment();
-            throw new ShardStopped("too many broadcasts are pending");
-        }
+        broadcasts.requireRoom();
         return filters;
     }
 
@@ -209,10 +234,9 @@ public final class EvictedSessions {
      */
     public @Nullable Receipt broadcast(
             Publication publication, Set<String> filters, @Nullable Receipt receipt) {
-        boolean crowded = broadcasts.isCrowded();
-        broadcasts.add(publication, filters);
+        Receipt paced = broadcasts.add(publication, filters, receipt);
         fanOut.wake();
-        return receipt != null && crowded ? broadcasts.delayed(receipt) : receipt;
+        return paced;
     }
 
     /**

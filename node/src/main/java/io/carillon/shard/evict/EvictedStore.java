@@ -53,6 +53,7 @@ public final class EvictedStore {
     private final Supplier<ShardRecord> turnRecord = this::takeGathered;
     private final Map<String, EvictedRow> updated = new LinkedHashMap<>();
     private final List<BroadcastRow> broadcasts = new ArrayList<>();
+    private final Map<Long, Long> progress = new LinkedHashMap<>();
 
     /** No stored expiry is earlier, so a scan skips the tombstones before it. */
     private long firstExpiry;
@@ -199,11 +200,24 @@ public final class EvictedStore {
         setTotals(totals.plusBroadcast());
     }
 
+    /** The number of the next broadcast for a session in the heap, as stored. */
+    long progress(long session) {
+        byte[] value = shard.store().get(Spaces.COUNTERS, keys.key(EvictedKeys.PROGRESS, session));
+        return value == null ? 0 : Rows.decodeNumber(value);
+    }
+
+    void gatherProgress(long session, long nextBroadcast) {
+        shard.journal().gather(turnRecord);
+        progress.put(session, nextBroadcast);
+    }
+
     private ShardRecord takeGathered() {
         List<RowChange> rows = new ArrayList<>();
         updated.values().forEach(row -> rows.add(keys.row(stored(row))));
         broadcasts.forEach(broadcast -> rows.add(keys.row(broadcast)));
+        progress.forEach((session, next) -> rows.add(keys.progress(session, next)));
         rows.add(keys.row(totals));
+        progress.clear();
         updated.clear();
         broadcasts.clear();
         return new RowsChanged(rows);

@@ -45,6 +45,12 @@ final class SummaryPages {
         return pages.isEmpty();
     }
 
+    /** The stored filters of a session. */
+    List<Fingerprint> of(long session) {
+        Map.Entry<Long, String> page = pages.floorEntry(session);
+        return page == null ? List.of() : SummaryPage.decode(page.getValue(), session);
+    }
+
     /** Returns true if more may be left. */
     boolean loadSlice() {
         byte[] from = store.keys.key(PAGE, pages.isEmpty() ? 0 : pages.lastKey() + 1);

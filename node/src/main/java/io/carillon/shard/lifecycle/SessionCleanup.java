@@ -6,12 +6,12 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.Queued;
 import io.carillon.record.SessionRow;
-import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.StateReader;
 import io.carillon.shard.will.StoredSelection;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,8 @@ final class SessionCleanup {
         List<Queued> page =
                 shard.queues().read(number, fromSeq, Long.MAX_VALUE, PAGE_ENTRIES, PAGE_BYTES);
         if (page.isEmpty()) {
-            shard.journal().append(new SessionRemoved(number));
+            shard.journal().flush();
+            shard.journal().append(new StateReader(shard.number(), shard.store()).removal(number));
             shard.queues().forget(number);
             return;
         }

@@ -66,7 +66,13 @@ public final class Sessions implements EvictedSessions.Host {
     /** The client, loaded first if its session is evicted; null if it is unknown. */
     public @Nullable Client find(String clientId) {
         Client client = shard.clients().get(clientId);
-        return client != null ? client : evicted.load(clientId);
+        if (client == null) {
+            return evicted.load(clientId);
+        }
+        if (shard.journal().takesMore()) {
+            evicted.loadedFanOut().catchUp(List.of(client));
+        }
+        return client;
     }
 
     @Override
@@ -194,9 +200,7 @@ public final class Sessions implements EvictedSessions.Host {
 
     void restore(Client client, DurableSession session) {
         host(client, session);
-        for (Subscription subscription : session.subscriptions().values()) {
-            shard.trie().subscribe(client.requireSubscriber(), subscription);
-        }
+        evicted.subscribe(client.requireSubscriber());
         shard.sessionQuota().count(client);
         if (!session.row().live()) {
             expiry.schedule(session.row());
@@ -395,7 +399,8 @@ public final class Sessions implements EvictedSessions.Host {
         SessionRow willRow = client.willRow;
         client.willRow = null;
         if (willRow != null && shard.journal().isOpen()) {
-            shard.journal().append(new SessionRemoved(willRow.session())); // its will was dropped
+            // Its will was dropped.
+            shard.journal().append(new SessionRemoved(willRow.session(), List.of()));
         }
         if (session != null) {
             cleanup.clear(session);

@@ -11,6 +11,7 @@ import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.evict.EvictedSessions;
+import io.carillon.shard.evict.LoadedFanOut;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
@@ -49,6 +50,7 @@ public final class QueueWriter {
         this.scheduler = scheduler;
         this.deduplication = deduplication;
         this.sinkRefusals = deduplication.sinkRefusals();
+        evicted.loadedFanOut().writeWith(this::placeBroadcast);
     }
 
     /** A receiver with the place of its message. */
@@ -124,6 +126,7 @@ public final class QueueWriter {
             Set<String> broadcast,
             @Nullable Receipt receipt) {
         PublishSequence sequence = publication.sequence();
+        boolean sliced = evicted.loadedFanOut().prepare(publication, targets);
         boolean atOnce = sequence != null && shard.settings().queue().dropOldest();
         shard.queues().begin(publication.message(), targets.size() > 1, atOnce);
         Placing placing = new Placing(publication, targets.size(), receipt);
@@ -133,17 +136,27 @@ public final class QueueWriter {
                 if (target != null
                         && target.subscriber() instanceof DurableSubscriber subscriber
                         && !subscriber.session().ended()) {
-                    placing.add(target, subscriber);
+                    if (sliced && LoadedFanOut.serves(target)) {
+                        placing.defer(subscriber.client());
+                    } else {
+                        placing.add(target, subscriber);
+                    }
                 }
             }
         }
-        if (!broadcast.isEmpty()) {
-            placing.broadcast(broadcast);
-        }
+        placing.broadcast(broadcast);
         if (sequence != null && placing.needsRecord()) {
             shard.queues().add(deduplication.takes(sequence, sharedFilter(sharedMember(targets))));
         }
         placing.finish();
+    }
+
+    private void placeBroadcast(Publication publication, Target target) {
+        List<Placed> placed = new ArrayList<>(1);
+        if (place(publication, target, (DurableSubscriber) target.subscriber(), placed)) {
+            shard.metrics().queued.increment();
+            waiting().placed.addAll(placed);
+        }
     }
 
     /** The shard has seen this publication: only sinks that refused it get it now. */
@@ -195,6 +208,12 @@ public final class QueueWriter {
         private ReasonCode outcome = ReasonCode.SUCCESS;
         private boolean broadcast;
 
+        /**
+         * Null unless it is a broadcast to loaded sessions; else those that are receiving retained
+         * messages.
+         */
+        private @Nullable List<Client> feeding;
+
         Placing(Publication publication, int receivers, @Nullable Receipt receipt) {
             this.publication = publication;
             this.placed = new ArrayList<>(receivers);
@@ -208,9 +227,25 @@ public final class QueueWriter {
                     || (outcome == Receipt.SINK_FULL && publication.sequence() != null);
         }
 
+        /** Leaves a receiver to the fan-out. */
+        void defer(Client client) {
+            if (feeding == null) {
+                feeding = new ArrayList<>();
+            }
+            if (client.feed != null) {
+                feeding.add(client);
+            }
+        }
+
         void broadcast(Set<String> filters) {
-            receipt = evicted.broadcast(publication, filters, receipt);
-            broadcast = true;
+            if (!filters.isEmpty()) {
+                receipt = evicted.broadcast(publication, filters, receipt);
+                broadcast = true;
+            }
+            if (feeding != null) {
+                receipt = evicted.loadedFanOut().add(publication, receipt);
+                broadcast = true;
+            }
         }
 
         void finish() {
@@ -219,6 +254,16 @@ public final class QueueWriter {
                 await(placed, new Told(receipt, outcome));
             } else {
                 tell(receipt, outcome);
+            }
+            List<Client> urgent = feeding;
+            if (urgent != null && !urgent.isEmpty()) {
+                // Or a newer retained message could overtake it.
+                shard.later(
+                        () -> {
+                            if (hasRoom()) {
+                                evicted.loadedFanOut().catchUp(urgent);
+                            }
+                        });
             }
         }
 
@@ -293,6 +338,13 @@ public final class QueueWriter {
     }
 
     private void await(List<Placed> placed, Told told) {
+        Waiting group = waiting();
+        group.placed.addAll(placed);
+        group.told.add(told);
+        publicationsWaiting++;
+    }
+
+    private Waiting waiting() {
         Journal journal = shard.journal();
         Waiting group = waiting;
         if (group == null || group.record != journal.newest()) {
@@ -300,9 +352,7 @@ public final class QueueWriter {
             waiting = group;
             journal.whenDurable(group::durable, group::failed);
         }
-        group.placed.addAll(placed);
-        group.told.add(told);
-        publicationsWaiting++;
+        return group;
     }
 
     /** Sends or queues for one receiver; false if its queue is full and refuses. */

@@ -6,12 +6,18 @@ import io.carillon.record.Chunk;
 import io.carillon.record.ChunkRows;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.Queued;
+import io.carillon.record.Rows;
+import io.carillon.record.SessionRow;
 import io.carillon.session.QueueStore;
+import io.carillon.shard.evict.LoadedFanOut;
+import io.carillon.shard.store.EvictedKeys;
 import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
 import io.carillon.shard.store.StoredQueues;
 import io.carillon.storage.Space;
 import io.carillon.topic.Subscriber;
 import io.carillon.topic.Target;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +30,14 @@ import org.jspecify.annotations.Nullable;
 final class BroadcastCopier {
     /** Scratch: the rows of broadcasts under their old keys. */
     static final Space BROADCASTS = new Space("broadcasts");
+
+    /**
+     * Scratch: old shard, new session number → a session that is not evicted, with its progress.
+     */
+    static final Space LOADED = new Space("loaded");
+
+    /** Scratch: old session number → its next broadcast. */
+    static final Space PROGRESS = new Space("progress");
 
     /** Broadcasts become blocks, with numbers above all that a shard ever reaches. */
     private static final long FIRST_BLOCK = 1L << 47;
@@ -54,7 +68,48 @@ final class BroadcastCopier {
         scratch.put(BROADCASTS, key, value);
     }
 
+    void rememberProgress(byte[] key, byte[] value) {
+        scratch.putNumber(PROGRESS, Keys.of(EvictedKeys.numberOf(key)), Rows.decodeNumber(value));
+    }
+
+    void rememberLoaded(int oldShard, byte[] oldKey, byte[] newKey, byte[] value) {
+        SessionRow session = Rows.decodeSession(Keys.numberOf(newKey), value).withoutWill();
+        EvictedRow row = new EvictedRow(session, true, scratch.getNumber(PROGRESS, oldKey), 0, 0);
+        scratch.put(LOADED, Keys.of(oldShard, session.session()), row.encode());
+    }
+
+    /**
+     * Serves the shard's sessions that are not evicted, and prepares {@link #catchUp} for the
+     * others.
+     */
     void beginShard(int oldShard) {
+        select(oldShard, true);
+        if (!pending.isEmpty()) {
+            scratch.scan(
+                    LOADED,
+                    Keys.of(oldShard),
+                    Keys.of(oldShard + 1L),
+                    (_, value) -> {
+                        EvictedRow row = EvictedRow.decode(value);
+                        catchUp(row, subscriptions(row));
+                    });
+        }
+        select(oldShard, false);
+    }
+
+    List<Subscription> subscriptions(EvictedRow row) {
+        long session = row.session().session();
+        List<Subscription> subscriptions = new ArrayList<>();
+        target.scan(
+                Spaces.SUBSCRIPTIONS,
+                Keys.of(session),
+                Keys.of(session + 1),
+                (key, value) ->
+                        subscriptions.add(Rows.decodeSubscription(Keys.filterOf(key), value)));
+        return subscriptions;
+    }
+
+    private void select(int oldShard, boolean forLoaded) {
         pending.clear();
         scratch.scan(
                 BROADCASTS,
@@ -62,6 +117,9 @@ final class BroadcastCopier {
                 Keys.shard(oldShard + 1),
                 (_, value) -> {
                     BroadcastRow broadcast = BroadcastRow.decode(value);
+                    if (broadcast.isForLoaded() != forLoaded) {
+                        return;
+                    }
                     long block = Keys.number(oldShard, FIRST_BLOCK + broadcast.number());
                     queues.rememberBlock(
                             Keys.of(block), ChunkRows.encode(List.of(broadcast.message())));
@@ -107,11 +165,11 @@ final class BroadcastCopier {
         if (broadcast.number() < row.nextBroadcast()) {
             return null;
         }
-        Target receiver =
-                Target.of(
-                        new Offline(row.session().clientId(), 0, false),
-                        subscriptions,
-                        broadcast.filters());
+        Subscriber subscriber = new Offline(row.session().clientId(), 0, false);
+        if (broadcast.isForLoaded()) {
+            return LoadedFanOut.receiver(broadcast, subscriber, subscriptions);
+        }
+        Target receiver = Target.of(subscriber, subscriptions, broadcast.filters());
         return receiver == null ? null : receiver.forPublisher(broadcast.publisherId());
     }
 }

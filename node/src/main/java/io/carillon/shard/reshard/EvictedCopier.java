@@ -3,16 +3,13 @@ package io.carillon.shard.reshard;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.EvictedTotals;
-import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
 import io.carillon.shard.store.EvictedKeys;
 import io.carillon.shard.store.Keys;
-import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Space;
 import io.carillon.storage.StorageException;
 import io.carillon.topic.SummaryPage;
 import io.carillon.topic.SummaryPage.Fingerprint;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,14 +105,7 @@ final class EvictedCopier {
     }
 
     private void copy(EvictedRow row) {
-        long session = row.session().session();
-        List<Subscription> subscriptions = new ArrayList<>();
-        target.scan(
-                Spaces.SUBSCRIPTIONS,
-                Keys.of(session),
-                Keys.of(session + 1),
-                (key, value) ->
-                        subscriptions.add(Rows.decodeSubscription(Keys.filterOf(key), value)));
+        List<Subscription> subscriptions = broadcasts.subscriptions(row);
         shards.computeIfAbsent(sessions.shardOf(row.session().clientId()), NewShard::new)
                 .add(broadcasts.catchUp(row, subscriptions), subscriptions);
     }

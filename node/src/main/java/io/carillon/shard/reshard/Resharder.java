@@ -37,6 +37,8 @@ public final class Resharder {
                     QueueCopier.BLOCKS,
                     ExchangeCopier.PUBLISHERS,
                     EvictedCopier.EVICTED,
+                    BroadcastCopier.LOADED,
+                    BroadcastCopier.PROGRESS,
                     BroadcastCopier.BROADCASTS);
 
     private static final int KEY_BYTES_SHOWN = 32;
@@ -133,6 +135,7 @@ public final class Resharder {
             case EVICTED_SESSION -> evicted.rememberSession(shard, EvictedRow.decode(value));
             case EVICTED_TOTALS -> evicted.rememberTotals(shard, EvictedTotals.decode(value));
             case BROADCAST -> broadcasts.remember(key, value);
+            case BROADCAST_PROGRESS -> broadcasts.rememberProgress(key, value);
             case BLOCK -> queues.rememberBlock(key, value);
             case INBOUND -> exchanges.rememberPublisher(key);
             case RETAINED -> copyRetained(Rows.decodeRetained(value));
@@ -147,6 +150,11 @@ public final class Resharder {
 
     private void secondPass(int shard, RowKind kind, byte[] key, byte[] value) {
         switch (kind) {
+            case SESSION ->
+                    withNewKey(
+                            key,
+                            value,
+                            (newKey, _) -> broadcasts.rememberLoaded(shard, key, newKey, value));
             case SUBSCRIPTION -> withNewKey(key, value, this::copySubscription);
             case CHUNK -> withNewKey(key, value, queues::copyChunk);
             case QUEUE_STATE -> withNewKey(key, value, this::copyQueueState);

@@ -22,6 +22,7 @@ enum RowKind {
     EVICTED_SESSION,
     EVICTED_TOTALS,
     BROADCAST,
+    BROADCAST_PROGRESS,
     /** Counters, totals and indexes, which follow from the other rows. */
     DERIVED,
     UNKNOWN;
@@ -56,7 +57,8 @@ enum RowKind {
         return switch (EvictedKeys.kindOf(key)) {
             case EvictedKeys.SESSION -> EVICTED_SESSION;
             case EvictedKeys.TOTALS -> EVICTED_TOTALS;
-            case EvictedKeys.BROADCAST -> BROADCAST;
+            case EvictedKeys.BROADCAST, EvictedKeys.LOADED_BROADCAST -> BROADCAST;
+            case EvictedKeys.PROGRESS -> BROADCAST_PROGRESS;
             case EvictedKeys.FILTER, EvictedKeys.PAGE, EvictedKeys.EXPIRY -> DERIVED;
             default -> DERIVED.onlyIf(key.length == 2 || Arrays.equals(key, Keys.blockMark(shard)));
         };

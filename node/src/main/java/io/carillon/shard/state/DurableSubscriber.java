@@ -17,6 +17,9 @@ public final class DurableSubscriber implements Subscriber {
     private boolean left;
     private boolean evicted;
 
+    /** The number of its next broadcast, or -1 until that is read. On its shard's loop. */
+    public long nextBroadcast = -1;
+
     public DurableSubscriber(ShardContext shard, Client client, DurableSession session) {
         this.deliveryLoop = shard.deliveryLoop();
         this.client = client;

@@ -28,6 +28,12 @@ public record EvictedKeys(int shard) {
     /** Filter, U+0000, client ID → subscription. */
     public static final char FILTER = 'f';
 
+    /** Number → {@link BroadcastRow} for the sessions in the heap. */
+    public static final char LOADED_BROADCAST = 'l';
+
+    /** Session number → the number of its next such broadcast. */
+    public static final char PROGRESS = 'n';
+
     /** First session number → page of the route summary. */
     public static final char PAGE = 'p';
 
@@ -116,7 +122,13 @@ public record EvictedKeys(int shard) {
     }
 
     public RowChange row(BroadcastRow broadcast) {
-        return put(key(BROADCAST, broadcast.number()), broadcast.encode());
+        return put(
+                key(broadcast.isForLoaded() ? LOADED_BROADCAST : BROADCAST, broadcast.number()),
+                broadcast.encode());
+    }
+
+    public RowChange progress(long session, long nextBroadcast) {
+        return put(key(PROGRESS, session), Rows.encodeNumber(nextBroadcast));
     }
 
     public RowChange page(long firstSession, String page) {

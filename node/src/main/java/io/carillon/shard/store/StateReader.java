@@ -4,11 +4,14 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.RefusalRow;
 import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
+import io.carillon.record.ShardRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.storage.Cursor;
 import io.carillon.storage.Space;
 import io.carillon.storage.StoreView;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -21,6 +24,8 @@ public final class StateReader {
 
     /** Smaller, since completed QoS 2 exchanges leave tombstones between the rows. */
     private static final int EXCHANGE_PAGE_ROWS = 32;
+
+    private static final int DELETED_ROWS_MAX = 256;
 
     private final int shard;
     private final StoreView store;
@@ -86,6 +91,25 @@ public final class StateReader {
     /** Reads the inbound QoS 2 state of one session. */
     public void exchanges(DurableSession session) {
         rowsOf(session, Spaces.INBOUND, (key, value) -> restore(session, key, value));
+    }
+
+    /**
+     * The record that deletes a session, row by row unless it has many: after each range deletion,
+     * the next read sorts all those of the memtable again.
+     */
+    public ShardRecord.SessionRemoved removal(long session) {
+        List<ShardRecord.RowChange> rows = new ArrayList<>();
+        for (Space space : List.of(Spaces.SUBSCRIPTIONS, Spaces.INBOUND)) {
+            try (Cursor cursor = store.cursor(space, Keys.of(session), Keys.of(session + 1))) {
+                for (boolean more = cursor.seek(Keys.of(session)); more; more = cursor.next()) {
+                    if (rows.size() == DELETED_ROWS_MAX) {
+                        return new ShardRecord.SessionRemoved(session, null);
+                    }
+                    rows.add(new ShardRecord.RowChange(space, cursor.key(), null));
+                }
+            }
+        }
+        return new ShardRecord.SessionRemoved(session, rows);
     }
 
     private void rowsOf(DurableSession session, Space space, BiConsumer<byte[], byte[]> each) {

@@ -25,6 +25,7 @@ import io.carillon.record.ShardRecord.SubscriptionRemoved;
 import io.carillon.record.ShardRecord.SubscriptionSaved;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.storage.Batch;
+import java.util.List;
 
 /** Turns a record into the rows that it changes: nothing is read, nothing is decided here. */
 public final class StateWriter {
@@ -80,14 +81,19 @@ public final class StateWriter {
         }
     }
 
-    private static void apply(SessionRemoved removed, Batch batch) {
+    private void apply(SessionRemoved removed, Batch batch) {
         byte[] from = Keys.of(removed.session());
         byte[] to = Keys.of(removed.session() + 1);
         batch.delete(Spaces.SESSIONS, from);
-        batch.deleteRange(Spaces.SUBSCRIPTIONS, from, to);
-        // Its queue is empty by now. A range deletion there would slow all other queues' reads.
         batch.delete(Spaces.QUEUE_STATES, from);
-        batch.deleteRange(Spaces.INBOUND, from, to);
+        List<ShardRecord.RowChange> rows = removed.rows();
+        if (rows == null) {
+            batch.deleteRange(Spaces.SUBSCRIPTIONS, from, to);
+            batch.deleteRange(Spaces.INBOUND, from, to);
+        } else {
+            rows.forEach(row -> row.apply(batch));
+        }
+        new EvictedKeys(shard).deletion(EvictedKeys.PROGRESS, removed.session()).apply(batch);
     }
 
     private void apply(QueuesChanged changed, Batch batch) {

@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.InboundRow;
 import io.carillon.record.Rows;
 import io.carillon.record.SelectedMember;
+import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.InboundReceived;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.state.ShardContext;
@@ -20,13 +21,20 @@ import java.util.function.Supplier;
  */
 public record StoredSelection(ShardContext shard) {
     private static final int KEYS = 65_536;
+    private static final long WILL = 1;
 
     /** Tells these numbers from those of messages that the session received. */
     private static final long LEFT = 1L << 62;
 
-    /** For a message to all that match. */
-    SharedSelection of(long session, long number, Topic topic) {
-        return of(session, number, () -> shard.publisher().get().choose(topic));
+    /** Deletes the row of a will, and the selection that it may have. */
+    static ShardRecord willRemoved(long session) {
+        byte[] key = Keys.packetId(session, key(WILL));
+        return new ShardRecord.SessionRemoved(
+                session, List.of(new ShardRecord.RowChange(Spaces.INBOUND, key, null)));
+    }
+
+    SharedSelection ofWill(long session, Topic topic) {
+        return of(session, WILL, () -> shard.publisher().get().choose(topic));
     }
 
     /** For a message to a shared subscription. */

@@ -5,7 +5,6 @@ import io.carillon.mqtt.packet.Will;
 import io.carillon.record.Author;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.SessionRow;
-import io.carillon.record.ShardRecord.SessionRemoved;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SharedSelection;
@@ -64,7 +63,7 @@ public final class Wills {
             return SharedSelection.NONE;
         }
         shard.journal().flush();
-        return new StoredSelection(shard).of(row.session(), 1, will.message().topic());
+        return new StoredSelection(shard).ofWill(row.session(), will.message().topic());
     }
 
     private void route(SessionRow row, Will will, SharedSelection selection) {
@@ -134,7 +133,7 @@ public final class Wills {
     /** A will that is not due: its client had said goodbye. */
     void drop(SessionRow row) {
         endedConnections.remove(row.caller());
-        shard.journal().append(new SessionRemoved(row.session()));
+        shard.journal().append(StoredSelection.willRemoved(row.session()));
     }
 
     /** Takes back what is left of a will that went out. */
@@ -165,7 +164,7 @@ public final class Wills {
 
     private void remove(long session) {
         if (shard.journal().isOpen()) {
-            shard.journal().append(new SessionRemoved(session));
+            shard.journal().append(StoredSelection.willRemoved(session));
         }
     }
 }

@@ -62,7 +62,7 @@ final class Replicas {
         for (ShardRecord record : committed) {
             if (record instanceof SessionSaved(SessionRow row, boolean _)) {
                 rows.add(row.session());
-            } else if (record instanceof SessionRemoved(long session)) {
+            } else if (record instanceof SessionRemoved(long session, var _)) {
                 rows.remove(session);
             }
         }

@@ -1,0 +1,250 @@
+package io.carillon.shard.evict;
+
+import io.carillon.loop.NamedTask;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.BroadcastRow;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.EvictedKeys;
+import io.carillon.topic.FilterMatcher;
+import io.carillon.topic.Subscriber;
+import io.carillon.topic.Target;
+import io.carillon.topic.Targets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies broadcasts into the queues of sessions in the heap, in slices. A session catches up before
+ * anything else changes its queue or subscriptions, and its progress is stored with each entry.
+ */
+public final class LoadedFanOut implements NamedTask {
+    private static final int INLINE_MIN = 4;
+    private static final int INLINE_MAX = 1_024;
+    private static final int SLICE_SESSIONS = 512;
+    private static final int SLICE_ENTRIES = 8_192;
+
+    private final ShardContext shard;
+    private final EvictedStore store;
+    final Broadcasts broadcasts;
+    private @Nullable BiConsumer<Publication, Target> writer;
+
+    // One pass visits the subscribers of the oldest broadcast's topic.
+    private Iterator<Target[]> remaining = Collections.emptyIterator();
+    private List<BroadcastRow> covered = List.of();
+    private boolean scheduled;
+
+    LoadedFanOut(ShardContext shard, EvictedStore store) {
+        this.shard = shard;
+        this.store = store;
+        this.broadcasts = new Broadcasts(shard, store, EvictedKeys.LOADED_BROADCAST);
+    }
+
+    /** Sets what adds one queue entry. */
+    public void writeWith(BiConsumer<Publication, Target> entryWriter) {
+        writer = entryWriter;
+    }
+
+    /**
+     * Whether a broadcast serves this receiver. A new leader would send QoS 0 twice, and the
+     * broker's own sessions report a full queue.
+     */
+    public static boolean serves(Target target) {
+        return target.qos().acknowledged() && !target.subscriber().clientId().startsWith("$");
+    }
+
+    /**
+     * Decides whether a message becomes a broadcast. If not, its receivers catch up, so that it
+     * overtakes none.
+     *
+     * @throws ShardStopped if the backlog is full
+     */
+    public boolean prepare(Publication publication, Targets targets) {
+        if (!publication.qos().acknowledged()) {
+            return false;
+        }
+        if (areMany(targets.size())) {
+            broadcasts.requireRoom();
+            return true;
+        }
+        if (!broadcasts.pending().isEmpty()) {
+            List<Client> clients = new ArrayList<>();
+            targets.forEach(target -> collect(target, clients));
+            catchUp(clients);
+        }
+        return false;
+    }
+
+    private boolean areMany(int receivers) {
+        if (receivers <= INLINE_MIN) {
+            return false;
+        }
+        int offlineMax = shard.settings().sessions().offlineMax().getAsInt();
+        // Unlimited below feature level 2, which has no broadcast rows.
+        return offlineMax != Integer.MAX_VALUE && receivers > Math.min(2L * offlineMax, INLINE_MAX);
+    }
+
+    /** Stores a broadcast; returns the receipt to use. */
+    public @Nullable Receipt add(Publication publication, @Nullable Receipt receipt) {
+        Receipt paced = broadcasts.add(publication, Set.of(), receipt);
+        wake();
+        return paced;
+    }
+
+    /** Queues all that these sessions lack. */
+    public void catchUp(List<Client> clients) {
+        if (broadcasts.pending().isEmpty()) {
+            return;
+        }
+        long end = store.totals().nextBroadcast();
+        long first = end;
+        List<DurableSubscriber> behind = new ArrayList<>();
+        for (Client client : clients) {
+            if (client.session != null) {
+                DurableSubscriber subscriber = client.requireSubscriber();
+                if (subscriber.nextBroadcast < 0) {
+                    subscriber.nextBroadcast = store.progress(subscriber.session().row().session());
+                }
+                if (subscriber.nextBroadcast < end) {
+                    first = Math.min(first, subscriber.nextBroadcast);
+                    behind.add(subscriber);
+                }
+            }
+        }
+        for (BroadcastRow broadcast : broadcasts.pendingFrom(first)) {
+            enqueue(broadcast, behind);
+        }
+        behind.forEach(subscriber -> advance(subscriber, end));
+    }
+
+    private void enqueue(BroadcastRow broadcast, List<DurableSubscriber> subscribers) {
+        Map<DurableSubscriber, Target> receivers = new LinkedHashMap<>();
+        for (DurableSubscriber each : subscribers) {
+            Target target =
+                    broadcast.number() < each.nextBroadcast
+                            ? null
+                            : receiver(broadcast, each, each.session().subscriptions().values());
+            if (target != null) {
+                receivers.put(each, target);
+            }
+        }
+        if (receivers.isEmpty()) {
+            return;
+        }
+        Publication publication =
+                new Publication(
+                        broadcast.message(),
+                        broadcast.qos(),
+                        broadcast.retain(),
+                        broadcast.publisherId());
+        BiConsumer<DurableSubscriber, Target> add =
+                (subscriber, target) -> {
+                    Objects.requireNonNull(writer).accept(publication, target);
+                    advance(subscriber, broadcast.number() + 1);
+                };
+        broadcasts.enqueue(broadcast, receivers.size(), () -> receivers.forEach(add));
+    }
+
+    /** Null if the broadcast is not for this subscriber. */
+    public static @Nullable Target receiver(
+            BroadcastRow broadcast, Subscriber subscriber, Collection<Subscription> subscriptions) {
+        Target all =
+                Target.of(
+                        subscriber,
+                        subscriptions,
+                        FilterMatcher.matching(subscriptions, broadcast.message().topic()));
+        Target target = all == null ? null : all.forPublisher(broadcast.publisherId());
+        return target != null && serves(target) ? target : null;
+    }
+
+    private void advance(DurableSubscriber subscriber, long next) {
+        if (subscriber.nextBroadcast < next) {
+            subscriber.nextBroadcast = next;
+            store.gatherProgress(subscriber.session().row().session(), next);
+        }
+    }
+
+    /**
+     * An evicted session is about to be loaded, and has had these broadcasts by {@link FanOut}.
+     * Returns its next one.
+     */
+    long skipPending(long session) {
+        long next = store.totals().nextBroadcast();
+        if (!broadcasts.pending().isEmpty()) {
+            store.gatherProgress(session, next);
+        }
+        return next;
+    }
+
+    void wake() {
+        if (!scheduled && !broadcasts.pending().isEmpty()) {
+            scheduled = true;
+            shard.onceStored(this);
+        }
+    }
+
+    @Override
+    public void run() {
+        scheduled = false;
+        if (broadcasts.pending().isEmpty()
+                || !shard.journal().takesMore()
+                || !shard.diskSpace().mayGrow(shard.number())) {
+            return;
+        }
+        List<BroadcastRow> pass = covered.isEmpty() ? beginPass() : covered;
+        covered = List.of(); // a slice that throws restarts the pass
+        int max = Math.clamp(SLICE_ENTRIES / broadcasts.pending().size(), 1, SLICE_SESSIONS);
+        List<Client> clients = new ArrayList<>();
+        while (clients.size() < max && remaining.hasNext()) {
+            for (Target target : remaining.next()) {
+                collect(target, clients);
+            }
+        }
+        catchUp(clients);
+        if (remaining.hasNext()) {
+            covered = pass;
+        } else {
+            remaining = Collections.emptyIterator();
+            broadcasts.complete(pass);
+        }
+        wake();
+    }
+
+    private List<BroadcastRow> beginPass() {
+        Topic topic = broadcasts.pending().iterator().next().message().topic();
+        remaining =
+                Arrays.asList(
+                                shard.trie()
+                                        .matchLoaded(topic)
+                                        .targets(shard.deliveryLoop())
+                                        .chunks())
+                        .iterator();
+        return broadcasts.pending().stream()
+                .filter(each -> each.message().topic().equals(topic))
+                .toList();
+    }
+
+    private static void collect(Target target, List<Client> clients) {
+        if (target.subscriber() instanceof DurableSubscriber subscriber) {
+            clients.add(subscriber.client());
+        }
+    }
+
+    @Override
+    public String name() {
+        return "broadcast to the loaded sessions of shard " + shard.number();
+    }
+}
