@@ -11,11 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * A short run on a cluster: what was acknowledged is kept whatever happens to the nodes. {@code
- * .ci/soak} runs longer ones.
- */
-@Tag("programs")
+/** A short run on a cluster: what was acknowledged is kept whatever happens to the nodes. */
+@Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(CheckIT.FIRST)
 final class CheckIT {
