@@ -57,6 +57,25 @@ class ElectionsTest {
     }
 
     @Test
+    void theLeaderOfABareQuorumOutlastsASlowFollower() {
+        TestGroup.Node leader = settledLeader();
+        group.other(leader).up = false;
+        group.pass(5_000);
+
+        group.nodes.stream()
+                .filter(node -> node.up && !node.equals(leader))
+                .forEach(
+                        follower -> {
+                            follower.up = false;
+                            group.pass(4_000);
+                            follower.up = true;
+                        });
+
+        assertSame(leader, settledLeader());
+        assertEquals(1, leaderships());
+    }
+
+    @Test
     void slowVotesCostOneTerm() {
         TestGroup.Node first = settledLeader();
         TestGroup.Node second = group.other(first);

@@ -6,7 +6,7 @@ package io.carillon.cluster.replication.raft.adapter;
  * doubles the factor, and each stable period halves it. On the shard's loop.
  */
 final class ElectionBackoff {
-    private static final int FACTOR_MAX = 8;
+    static final int FACTOR_MAX = 8;
 
     /** The stable period, in election timeouts. */
     private static final int STABLE_TIMEOUTS = 10;

@@ -121,8 +121,34 @@ public final class GroupNode {
         if (hearsLeader()) {
             adaptedTerm = term();
             electionTimer.led(term());
-            clock.slowDown(backoffFactor());
+            clock.slowDown(leadsBareQuorum() ? ElectionBackoff.FACTOR_MAX : backoffFactor());
         }
+    }
+
+    /**
+     * True if the followers beyond a quorum fell silent well before the others. No leader can be
+     * elected without this node then, so stepping down over a slow follower would only reload the
+     * shard.
+     */
+    private boolean leadsBareQuorum() {
+        LeaderState leader = state().leaderState();
+        int needed = state().logReplicationQuorumSize() - 1;
+        if (leader == null || needed == 0) {
+            return false;
+        }
+        long newest = 0;
+        for (FollowerState follower : leader.getFollowerStates().values()) {
+            newest = Math.max(newest, follower.responseTimestamp());
+        }
+        int responding = 0;
+        for (FollowerState follower : leader.getFollowerStates().values()) {
+            if (follower.matchIndex() > 0
+                    && newest - follower.responseTimestamp()
+                            < silenceMillisMax / clock.slowdown()) {
+                responding++;
+            }
+        }
+        return responding == needed;
     }
 
     /** How many times longer than configured the timeouts are now. Any thread. */
@@ -273,7 +299,7 @@ public final class GroupNode {
         }
         long now = clock.millis();
         long silenceMax =
-                silenceMillisMax / backoffFactor(); // backoff must not hide a dead follower
+                silenceMillisMax / clock.slowdown(); // backoff must not hide a dead follower
         Set<GroupMember> inSync = new HashSet<>();
         leader.getFollowerStates()
                 .forEach(

@@ -45,6 +45,10 @@ public final class ScaledClock extends Clock {
         }
     }
 
+    int slowdown() {
+        return slowdown;
+    }
+
     /** Jumps ahead by so many of its own milliseconds. */
     void advance(long millis) {
         baseMillis += millis;
