@@ -275,13 +275,18 @@ public final class RocksStore implements Store {
         }
     }
 
-    /** How many tombstones the calling thread steps over during the reads. For tests. */
-    long tombstonesSkipped(Runnable reads) {
+    /** What the reads of the calling thread cost. For tests. */
+    PerfContext count(Runnable reads) {
         db.rocks().setPerfLevel(PerfLevel.ENABLE_COUNT);
         PerfContext counts = db.rocks().getPerfContext();
         counts.reset();
         reads.run();
-        return counts.getInternalDeleteSkippedCount();
+        return counts;
+    }
+
+    /** For tests. */
+    void compact(Space space) throws RocksDBException {
+        db.rocks().compactRange(db.handle(space));
     }
 
     private long enter() {

@@ -12,6 +12,7 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -37,6 +38,15 @@ final class Tuning implements AutoCloseable {
 
     private static final int READ_AHEAD_PART = 32;
     private static final double BLOOM_BITS_PER_KEY = 10;
+
+    /**
+     * A block that exceeds its cache shard is never cached, and older tables have unpartitioned
+     * filters.
+     */
+    private static final long CACHE_SHARD_BYTES_MIN = 8L << 20;
+
+    private static final long CACHE_SHARDS_MAX = 64;
+    private static final double CACHE_INDEX_SHARE = 0.5;
 
     // A file in which half of any such stretch of entries are deletions is compacted soon, so
     // that reads at the head of a queue don't walk over what was consumed.
@@ -136,13 +146,23 @@ final class Tuning implements AutoCloseable {
     }
 
     private void configureSpace(RocksSettings settings) {
-        Cache cache = owned(new LRUCache(settings.blockCacheBytes()));
+        long cacheShards =
+                Math.clamp(settings.blockCacheBytes() / CACHE_SHARD_BYTES_MIN, 1, CACHE_SHARDS_MAX);
+        int shardBits = Long.numberOfTrailingZeros(Long.highestOneBit(cacheShards));
+        Cache cache =
+                owned(
+                        new LRUCache(
+                                settings.blockCacheBytes(), shardBits, false, CACHE_INDEX_SHARE));
         BlockBasedTableConfig table =
                 new BlockBasedTableConfig()
                         .setBlockCache(cache)
                         .setCacheIndexAndFilterBlocks(true)
                         .setCacheIndexAndFilterBlocksWithHighPriority(true)
                         .setPinL0FilterAndIndexBlocksInCache(true)
+                        // Otherwise a cache miss reads a table's whole filter, which has megabytes.
+                        .setIndexType(IndexType.kTwoLevelIndexSearch)
+                        .setPartitionFilters(true)
+                        .setPinTopLevelIndexAndFilter(true)
                         .setBlockSize(BLOCK_BYTES)
                         .setFilterPolicy(owned(new BloomFilter(BLOOM_BITS_PER_KEY)));
         space.setTableFormatConfig(table)

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDBException;
 
 class RocksStoreTest extends StoreContract {
     @TempDir private Path dir;
@@ -64,12 +65,32 @@ class RocksStoreTest extends StoreContract {
     private long tombstonesAroundM(String from, String to) {
         try (Cursor cursor = store.cursor(A, bytes(from), bytes(to))) {
             return ((RocksStore) store)
-                    .tombstonesSkipped(
+                    .count(
                             () ->
                                     assertFalse(
-                                            cursor.seek(bytes("m"))
-                                                    || cursor.seekBack(bytes("m"))));
+                                            cursor.seek(bytes("m")) || cursor.seekBack(bytes("m"))))
+                    .getInternalDeleteSkippedCount();
         }
+    }
+
+    @Test
+    void aLookUpDoesNotReadTheWholeFilterOfALargeTable() throws RocksDBException {
+        try (Batch batch = store.newBatch()) {
+            for (int i = 0; i < 500_000; i++) {
+                batch.put(A, bytes("k" + i), new byte[0]);
+            }
+            store.write(batch);
+        }
+        ((RocksStore) store).compact(A); // the filters of level 0 are pinned
+        store.close();
+        store =
+                RocksStore.open(
+                        dir, List.of(A, B), new RocksSettings(1 << 20, 128 << 20, 0, false));
+
+        long read =
+                ((RocksStore) store).count(() -> assertEquals("", get(A, "k7"))).getBlockReadByte();
+
+        assertTrue(read > 0 && read < 64 << 10, read + " bytes");
     }
 
     @Test
