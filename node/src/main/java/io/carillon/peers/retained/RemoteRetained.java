@@ -14,8 +14,13 @@ import io.carillon.shard.Shards;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RetainedSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -34,11 +39,25 @@ public final class RemoteRetained implements RetainedSource {
     private static final long RETRY_MILLIS = 100;
     private static final int TRIES_MAX = 100;
 
+    /**
+     * Reads in flight per leader. Without a limit, a subscribe storm makes them time out, and their
+     * retries sustain the overload.
+     */
+    static final int WINDOW = 32;
+
     private final Loop loop;
     private final Supplier<Shards> shards;
     private final Peers peers;
     private final ShardLeaders leaders;
     private final IntPredicate unavailable;
+    private final Map<NodeId, Window> windows = new HashMap<>();
+
+    private static final class Window {
+        /** At most one per session. */
+        final Deque<Reading> waiting = new ArrayDeque<>();
+
+        int inFlight;
+    }
 
     /** A look-up that waits for its page. */
     private record Reading(RetainedQuery query, Consumer<RetainedPage> sink, int tries) {
@@ -80,15 +99,35 @@ public final class RemoteRetained implements RetainedSource {
         NodeId leader = leaders.leader(query.shard());
         if (leader == null) {
             later(reading);
-        } else if (leader.equals(peers.self())) {
+            return;
+        }
+        Window window = windows.computeIfAbsent(leader, _ -> new Window());
+        if (window.inFlight == WINDOW) {
+            window.waiting.add(reading);
+            return;
+        }
+        window.inFlight++;
+        if (leader.equals(peers.self())) {
             shards.get().readLed(query, page -> read(reading, page));
         } else {
             ask(leader, reading);
         }
     }
 
+    private void release(NodeId leader) {
+        Window window = Objects.requireNonNull(windows.get(leader));
+        window.inFlight--;
+        while (window.inFlight < WINDOW && !window.waiting.isEmpty()) {
+            read(window.waiting.remove());
+        }
+        if (window.inFlight == 0) {
+            windows.remove(leader);
+        }
+    }
+
     /** A leadership may have moved since, and who has it now is heard of later. */
     private void read(Reading reading, @Nullable RetainedPage page) {
+        loop.execute(() -> release(peers.self()));
         if (page == null) {
             loop.execute(() -> later(reading));
         } else {
@@ -107,7 +146,11 @@ public final class RemoteRetained implements RetainedSource {
         peers.ask(leader, question, ASK_MILLIS)
                 .whenComplete(
                         (answer, failure) ->
-                                loop.execute(() -> answered(reading, asked, answer, failure)));
+                                loop.execute(
+                                        () -> {
+                                            release(leader);
+                                            answered(reading, asked, answer, failure);
+                                        }));
     }
 
     private void answered(

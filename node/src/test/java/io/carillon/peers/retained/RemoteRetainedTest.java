@@ -153,6 +153,23 @@ class RemoteRetainedTest {
     }
 
     @Test
+    void aSubscribeStormWaitsAtTheAskingNode() {
+        lead();
+        RemoteRetained retained =
+                new RemoteRetained(cluster, () -> shards, alone, alone, _ -> false);
+        List<RetainedPage> pages = new ArrayList<>();
+
+        for (int i = 0; i < 1_000; i++) {
+            retained.read(retained.retained(TopicFilter.of("a/#")), pages::add);
+        }
+        cluster.runUntilIdle();
+        assertEquals(RemoteRetained.WINDOW, loop.pending());
+
+        run();
+        assertEquals(1_000, pages.stream().mapToInt(page -> page.rows().size()).sum());
+    }
+
+    @Test
     void whoAsksIsToldThatNothingWasRead() {
         RetainedAnswers answers = new RetainedAnswers(cluster, shards, alone, alone);
         AskRetained question = new AskRetained("a/b", List.of(0), null);
