@@ -26,6 +26,8 @@ public final class Fleet {
     private final FleetSize size;
     private final FleetTopics topics;
     private final BulkRunner bulk;
+    private final WillTracker wills;
+    private final int nodes;
     private final ReportLedger reports = new ReportLedger();
     private final List<Device> devices = new ArrayList<>();
     private final List<Backend> backends = new ArrayList<>();
@@ -47,10 +49,10 @@ public final class Fleet {
         this.size = size;
         this.topics = new FleetTopics(context.run() + "-fleet");
         this.bulk = new BulkRunner(context, log);
-        WillTracker wills = new WillTracker(context::record);
-        int nodes = context.brokers().present().size();
-        for (int i = 0; i < size.devices(); i++) {
-            devices.add(new Device(context, i, i % nodes, topics, reports, wills));
+        this.wills = new WillTracker(context::record);
+        this.nodes = context.brokers().present().size();
+        for (int i = 0; i < size.connected(); i++) {
+            devices.add(device(i));
         }
         for (int i = 0; i < (shared ? Backend.COUNT : 1); i++) {
             // Not on the last node, which the failover test takes down.
@@ -61,6 +63,10 @@ public final class Fleet {
         online.addAll(devices.subList(0, size.connected()));
     }
 
+    private Device device(int number) {
+        return new Device(context, number, number % nodes, topics, reports, wills);
+    }
+
     /** Creates the sessions, and delivers the initial reports and one broadcast. */
     public void prepare() throws InterruptedException {
         enrollOffline();
@@ -69,7 +75,9 @@ public final class Fleet {
 
     /** Creates the sessions of the devices that stay offline. */
     public void enrollOffline() throws InterruptedException {
-        List<Device> offline = devices.subList(size.connected(), size.devices());
+        List<Device> offline =
+                IntStream.range(size.connected(), size.devices()).mapToObj(this::device).toList();
+        context.onLoop(() -> devices.addAll(offline));
         Future<?> timeouts = checkTimeouts(offline);
         bulk.forEach(
                 "offline devices enrolled",
@@ -91,7 +99,7 @@ public final class Fleet {
         List<Device> sample =
                 IntStream.iterate(size.connected(), i -> i < size.devices(), i -> i + stride)
                         .limit(OFFLINE_SAMPLE)
-                        .mapToObj(devices::get)
+                        .mapToObj(this::device)
                         .toList();
         var _ = checkTimeouts(sample);
         bulk.forEach("offline devices connected", sample, FleetClient::connect);
