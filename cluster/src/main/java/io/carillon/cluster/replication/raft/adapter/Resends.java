@@ -18,10 +18,15 @@ public final class Resends {
     /** What any network and disk takes: 8 MiB a second. Entries of usual size are not held back. */
     private static final int BYTES_PER_MILLI = 8 << 10;
 
+    /** A backlog is read from the disk for each repeat, also while its follower is down. */
+    private static final int BACKLOG_ENTRIES = 64;
+
+    private static final long BACKLOG_REPEAT_MILLIS = 2_000;
+
     private final InstantSource clock;
     private final Map<GroupMember, Sent> last = new HashMap<>();
 
-    private record Sent(int term, long firstIndex, long dueMillis) {}
+    private record Sent(int term, long firstIndex, long dueMillis, int repeats) {}
 
     public Resends(InstantSource clock) {
         this.clock = clock;
@@ -36,14 +41,20 @@ public final class Resends {
         LogEntry first = entries.getFirst();
         long now = clock.millis();
         Sent before = last.get(to);
+        int repeats = 0;
         if (before != null
                 && before.term() == request.getTerm()
-                && before.firstIndex() == first.getIndex()
-                && now < before.dueMillis()) {
-            return true;
+                && before.firstIndex() == first.getIndex()) {
+            if (now < before.dueMillis()) {
+                return true;
+            }
+            repeats = before.repeats() + 1;
         }
         long due = now + Entries.sizeBytes(first) / BYTES_PER_MILLI;
-        last.put(to, new Sent(request.getTerm(), first.getIndex(), due));
+        if (repeats > 1 && entries.size() > BACKLOG_ENTRIES) {
+            due += BACKLOG_REPEAT_MILLIS;
+        }
+        last.put(to, new Sent(request.getTerm(), first.getIndex(), due, repeats));
         return false;
     }
 }
