@@ -103,7 +103,12 @@ public final class EvictedSessions {
     public boolean loadSlice() {
         store.open();
         used = !summary.isEmpty();
-        return summary.loadSlice() || broadcasts.loadSlice() || loadedFanOut.broadcasts.loadSlice();
+        boolean more =
+                summary.loadSlice()
+                        || broadcasts.loadSlice()
+                        || loadedFanOut.broadcasts.loadSlice();
+        fanOut.inherit();
+        return more;
     }
 
     /** Leaves the trie and the metrics; returns true if more is left. */

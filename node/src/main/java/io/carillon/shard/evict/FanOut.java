@@ -26,7 +26,10 @@ final class FanOut implements NamedTask {
     /** On a busy or cold node the pause grows with the time that a slice took. */
     private static final long PAUSE_FACTOR = 50;
 
-    private static final long PAUSE_MILLIS_MAX = 5_000;
+    private static final long PAUSE_MILLIS_MAX = 30_000;
+
+    /** A new leader first serves the clients that have waited for it. */
+    private static final long FAILOVER_PAUSE_MILLIS = 5_000;
 
     private final ShardContext shard;
     private final EvictedStore store;
@@ -43,6 +46,12 @@ final class FanOut implements NamedTask {
         this.shard = shard;
         this.store = store;
         this.broadcasts = broadcasts;
+    }
+
+    void inherit() {
+        if (!broadcasts.pending().isEmpty()) {
+            pauseMillis = FAILOVER_PAUSE_MILLIS;
+        }
     }
 
     /** Schedules the next slice, if there is work. */

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionLoader {
     // Clients wait for the load, so it gets most of a busy loop's time.
-    private static final int SLICE_PAGES = 8;
+    private static final int SLICE_PAGES = 32;
     private static final long SLICE_MILLIS = 100;
     private static final int SCANNED_EVICTED_MAX = 1_000;
 
@@ -45,7 +46,7 @@ public final class SessionLoader {
         this.state = new StateReader(shard.number(), shard.store());
         sessions.numberFrom(state.nextSession());
         phases.add(sessions.evicted()::loadSlice);
-        phases.add(() -> state.sessions(this::restoreRow));
+        phases.add(this::loadSessions);
         phases.add(() -> !isSparse() && state.subscriptions(this::restoreSubscription));
         phases.add(() -> !isSparse() && state.exchanges(this::restoreTo));
     }
@@ -84,15 +85,26 @@ public final class SessionLoader {
         return sessions.evicted().store().totals().sessions() > SCANNED_EVICTED_MAX;
     }
 
-    private void restoreRow(SessionRow row) {
-        newestAttachment = Math.max(newestAttachment, row.attachment());
-        if (row.durable() && !row.isOver(shard.clock()::hasPassed)) {
-            Client client = client(row);
-            DurableSession session = sessions.restored(row);
-            if (isSparse()) {
-                state.subscriptions(session);
-                state.exchanges(session);
+    private boolean loadSessions() {
+        List<SessionRow> rows = new ArrayList<>();
+        boolean more = state.sessions(rows::add);
+        Map<Long, DurableSession> resumable = new LinkedHashMap<>();
+        for (SessionRow row : rows) {
+            if (row.durable() && !row.isOver(shard.clock()::hasPassed)) {
+                resumable.put(row.session(), sessions.restored(row));
             }
+        }
+        if (isSparse()) {
+            state.complete(List.copyOf(resumable.values()));
+        }
+        rows.forEach(row -> restoreRow(row, resumable.get(row.session())));
+        return more;
+    }
+
+    private void restoreRow(SessionRow row, @Nullable DurableSession session) {
+        newestAttachment = Math.max(newestAttachment, row.attachment());
+        if (session != null) {
+            Client client = client(row);
             sessions.restore(client, session);
             loaded.put(row.session(), client);
         } else if (!row.durable() && row.live() && shard.settings().isClustered()) {

@@ -19,11 +19,11 @@ import java.util.function.ObjLongConsumer;
 
 /** Reads the sessions of a shard page by page, while nothing changes them. Queues are not read. */
 public final class StateReader {
-    private static final int PAGE_ROWS = 512;
+    private static final int PAGE_ROWS = 128;
     private static final int PAGE_BYTES = 1 << 20;
 
     /** Smaller, since completed QoS 2 exchanges leave tombstones between the rows. */
-    private static final int EXCHANGE_PAGE_ROWS = 32;
+    private static final int EXCHANGE_PAGE_ROWS = 8;
 
     private static final int DELETED_ROWS_MAX = 256;
 
@@ -81,16 +81,20 @@ public final class StateReader {
 
     /** Reads the subscriptions of one session. */
     public void subscriptions(DurableSession session) {
-        rowsOf(
-                session,
-                Spaces.SUBSCRIPTIONS,
-                (key, value) ->
-                        session.restore(Rows.decodeSubscription(Keys.filterOf(key), value)));
+        rowsOf(List.of(session), Spaces.SUBSCRIPTIONS);
     }
 
     /** Reads the inbound QoS 2 state of one session. */
     public void exchanges(DurableSession session) {
-        rowsOf(session, Spaces.INBOUND, (key, value) -> restore(session, key, value));
+        rowsOf(List.of(session), Spaces.INBOUND);
+    }
+
+    /** Reads both for sessions in ascending order, and skips the rows of other sessions. */
+    public void complete(List<DurableSession> sessions) {
+        if (!sessions.isEmpty()) {
+            rowsOf(sessions, Spaces.SUBSCRIPTIONS);
+            rowsOf(sessions, Spaces.INBOUND);
+        }
     }
 
     /**
@@ -112,11 +116,25 @@ public final class StateReader {
         return new ShardRecord.SessionRemoved(session, rows);
     }
 
-    private void rowsOf(DurableSession session, Space space, BiConsumer<byte[], byte[]> each) {
-        long number = session.row().session();
-        try (Cursor cursor = store.cursor(space, Keys.of(number), Keys.of(number + 1))) {
-            for (boolean more = cursor.seek(Keys.of(number)); more; more = cursor.next()) {
-                each.accept(cursor.key(), cursor.value());
+    private void rowsOf(List<DurableSession> sessions, Space space) {
+        byte[] from = Keys.of(sessions.getFirst().row().session());
+        byte[] to = Keys.of(sessions.getLast().row().session() + 1);
+        try (Cursor cursor = store.cursor(space, from, to)) {
+            byte[] key = cursor.seek(from) ? cursor.key() : null;
+            for (DurableSession session : sessions) {
+                long number = session.row().session();
+                if (key != null && Keys.numberOf(key) < number) {
+                    key = cursor.seek(Keys.of(number)) ? cursor.key() : null;
+                }
+                while (key != null && Keys.numberOf(key) == number) {
+                    if (space.equals(Spaces.INBOUND)) {
+                        restore(session, key, cursor.value());
+                    } else {
+                        session.restore(
+                                Rows.decodeSubscription(Keys.filterOf(key), cursor.value()));
+                    }
+                    key = cursor.next() ? cursor.key() : null;
+                }
             }
         }
     }
