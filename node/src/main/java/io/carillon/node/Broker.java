@@ -4,6 +4,7 @@ import io.carillon.api.server.AdminCounts;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;
 import io.carillon.bridge.Bridges;
+import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.auth.AclKeys;
@@ -47,6 +48,7 @@ import io.carillon.node.telemetry.SysPublisher;
 import io.carillon.node.telemetry.Telemetry;
 import io.carillon.sink.Sinks;
 import io.carillon.storage.Store;
+import io.carillon.storage.rocks.IdleCompaction;
 import io.carillon.storage.rocks.RocksStore;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -189,6 +191,11 @@ public final class Broker implements AutoCloseable {
                         .read(Metric.ADMIN_NOT_ALLOWED, adminCounts.notAllowed()::sum);
         if (store instanceof RocksStore disk) {
             parts.add("memory release", MemoryRelease.start(disk, ioLoops.group()));
+            if (config.get(ClusterKeys.ENABLED)) {
+                parts.add(
+                        "idle compaction",
+                        IdleCompaction.start(disk, RaftLog.SPACE, ioLoops.group()));
+            }
             StoreMetrics.count(counted, disk, core.shards(), config);
         }
         Counters.memory(counted, config.memory());

@@ -3,6 +3,8 @@ package io.carillon.storage.rocks;
 import io.carillon.storage.Batch;
 import io.carillon.storage.Space;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
@@ -31,6 +33,7 @@ final class RocksBatch implements Batch {
     private byte[] bytes = new byte[BYTES_MIN];
     private int length = HEADER_BYTES;
     private int count;
+    private final Set<Space> rangeDeleted = new HashSet<>();
 
     /**
      * @param ids the number of each space's column family; throws for a space that isn't there
@@ -63,6 +66,7 @@ final class RocksBatch implements Batch {
         if (Arrays.compareUnsigned(from, to) >= 0) {
             return;
         }
+        rangeDeleted.add(space);
         begin(DELETE_RANGE, space, from.length + to.length);
         append(from);
         append(to);
@@ -82,6 +86,7 @@ final class RocksBatch implements Batch {
     public void clear() {
         length = HEADER_BYTES;
         count = 0;
+        rangeDeleted.clear();
         if (bytes.length > BYTES_KEPT_MAX) {
             bytes = new byte[BYTES_MIN];
         }
@@ -90,6 +95,11 @@ final class RocksBatch implements Batch {
     @Override
     public void close() {
         clear();
+    }
+
+    /** The spaces in which this batch deletes a range. */
+    Set<Space> rangeDeleted() {
+        return rangeDeleted;
     }
 
     /** The batch as RocksDB reads it. */

@@ -40,6 +40,7 @@ public final class RocksStore implements Store {
     private final StampedLock inUse = new StampedLock();
 
     private final Set<RocksCursor> cursors = ConcurrentHashMap.newKeySet();
+    private final Set<Space> rangeDeleted = ConcurrentHashMap.newKeySet();
     private volatile @Nullable StorageException failure;
     private final boolean isNew;
     private boolean closed;
@@ -146,6 +147,9 @@ public final class RocksStore implements Store {
         try (WriteBatch copy = new WriteBatch(changes.serialized())) {
             checkWell();
             db.rocks().write(tuning.write(), copy);
+            if (!changes.rangeDeleted().isEmpty()) {
+                rangeDeleted.addAll(changes.rangeDeleted());
+            }
             changes.clear();
         } catch (RocksDBException e) {
             throw fail(diagnosis.during("write", e));
@@ -263,6 +267,34 @@ public final class RocksStore implements Store {
         }
     }
 
+    /** The number of changes written so far. */
+    long sequenceNumber() {
+        long stamp = enter();
+        try {
+            return db.rocks().getLatestSequenceNumber();
+        } finally {
+            inUse.unlockRead(stamp);
+        }
+    }
+
+    /**
+     * Rewrites a space with at least so many table bytes, if ranges were deleted from it. Blocks.
+     */
+    void reclaim(Space space, long tableBytesMin) {
+        long stamp = enter();
+        try {
+            String size = RocksFigure.TABLE_BYTES.property();
+            if (db.rocks().getLongProperty(db.handle(space), size) >= tableBytesMin
+                    && rangeDeleted.remove(space)) {
+                compact(space);
+            }
+        } catch (RocksDBException e) {
+            throw diagnosis.during("compact", e);
+        } finally {
+            inUse.unlockRead(stamp);
+        }
+    }
+
     /** Moves what the space has in memory to a table. For tests; RocksDB does it by itself. */
     void flush(Space space) {
         long stamp = enter();
@@ -284,7 +316,6 @@ public final class RocksStore implements Store {
         return counts;
     }
 
-    /** For tests. */
     void compact(Space space) throws RocksDBException {
         db.rocks().compactRange(db.handle(space));
     }

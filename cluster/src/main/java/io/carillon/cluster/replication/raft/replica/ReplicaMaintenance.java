@@ -29,7 +29,7 @@ final class ReplicaMaintenance {
     private final WriteGate gate;
     private final GroupRows rows;
     private final InstantSource clock;
-    private long cutAtMillis;
+    private final CompactionSchedule compaction;
     private long compareAtMillis;
     private long comparisons;
 
@@ -57,9 +57,9 @@ final class ReplicaMaintenance {
         this.gate = gate;
         this.rows = rows;
         this.clock = clock;
-        this.cutAtMillis = clock.millis();
+        this.compaction = new CompactionSchedule(settings.retention(), clock.millis());
         this.compareAtMillis =
-                cutAtMillis + random.nextLong(settings.comparison().everyMillis()); // one by one
+                clock.millis() + random.nextLong(settings.comparison().everyMillis()); // one by one
         this.stats = read(false);
     }
 
@@ -135,16 +135,9 @@ final class ReplicaMaintenance {
     }
 
     private void cutIfDue() {
-        RaftSettings.Retention retention = settings.retention();
-        long now = clock.millis();
-        long bytes = rows.entryBytesSinceCut();
-        if (bytes == 0) {
-            cutAtMillis = now;
-        } else if (applier.next() == null
+        if (applier.next() == null
                 && !applier.isInstalling()
-                && (bytes >= retention.bytesMax()
-                        || now - cutAtMillis >= retention.ageMillisMax())) {
-            cutAtMillis = now;
+                && compaction.isDue(rows.entryBytesSinceCut(), clock.millis())) {
             node.cut();
         }
     }
