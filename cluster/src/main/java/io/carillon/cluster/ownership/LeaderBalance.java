@@ -58,7 +58,7 @@ public final class LeaderBalance {
                 LoadBalancing.next(
                         nodes,
                         node -> loads.getOrDefault(node, 0),
-                        (from, to) -> transfer(movable, from, to) != null);
+                        (from, to) -> transfer(movable, from, to, 0) != null);
         if (step == null) {
             unevenSinceMillis = NEVER;
             return null;
@@ -68,7 +68,9 @@ public final class LeaderBalance {
         }
         boolean settled = nowMillis - unevenSinceMillis >= settings.settleMillis();
         boolean own = step.from().equals(self);
-        return settled && own ? transfer(movable, self, step.to()) : null;
+        return settled && own
+                ? transfer(movable, self, step.to(), scarcerParity(shards, step.to()))
+                : null;
     }
 
     /** A transfer of this node has ended, whether or not the leadership moved. */
@@ -104,13 +106,23 @@ public final class LeaderBalance {
         return null;
     }
 
-    private static @Nullable Transfer transfer(List<Ownership> movable, NodeId from, NodeId to) {
-        for (Ownership each : movable) {
-            if (each.isLedBy(from) && each.isFollowing(to)) {
-                return new Transfer(each.shard(), each.epoch(), from, to);
-            }
-        }
-        return null;
+    /** Prefers the parity of which the receiver has fewer: alternate shards would share a loop. */
+    private static @Nullable Transfer transfer(
+            List<Ownership> movable, NodeId from, NodeId to, int parity) {
+        return movable.stream()
+                .filter(each -> each.isLedBy(from) && each.isFollowing(to))
+                .min(Comparator.comparing(each -> each.shard().number() % 2 != parity))
+                .map(each -> new Transfer(each.shard(), each.epoch(), from, to))
+                .orElse(null);
+    }
+
+    private static int scarcerParity(Collection<Ownership> shards, NodeId node) {
+        int evenSurplus =
+                shards.stream()
+                        .filter(each -> each.isLedBy(node))
+                        .mapToInt(each -> each.shard().number() % 2 == 0 ? 1 : -1)
+                        .sum();
+        return evenSurplus > 0 ? 1 : 0;
     }
 
     private static Map<NodeId, Integer> loads(Collection<Ownership> shards) {

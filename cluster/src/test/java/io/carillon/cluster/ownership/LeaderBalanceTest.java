@@ -64,6 +64,21 @@ class LeaderBalanceTest {
     }
 
     @Test
+    void eachNodeGetsShardsOfDifferentLoops() {
+        for (int i = 0; i < 12; i++) {
+            shards.add(Cases.led(i, 1, 0, 0, 1, 2));
+        }
+        settle(ALL);
+        for (NodeId node : ALL) {
+            assertEquals(
+                    2,
+                    shards.stream()
+                            .filter(each -> each.isLedBy(node) && each.shard().number() % 2 == 0)
+                            .count());
+        }
+    }
+
+    @Test
     void waitsUntilThingsHaveSettled() {
         unevenPair();
         assertNull(next(ALL));

@@ -20,7 +20,9 @@ import org.slf4j.LoggerFactory;
 @AnyThread
 final class Mailbox {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.peers.route");
-    private static final int CALLS_PER_TASK = 4_096;
+
+    /** Votes for other shards wait behind a task. */
+    private static final int CALLS_PER_TASK = 512;
 
     private final Loop loop;
     private final Queue<Runnable> calls = new ConcurrentLinkedQueue<>();

@@ -26,6 +26,9 @@ final class FanOut implements NamedTask {
     /** On a busy or cold node the pause grows with the time that a slice took. */
     private static final long PAUSE_FACTOR = 50;
 
+    /** It also grows with the commit latency, which shows busy followers. */
+    private static final long COMMIT_PAUSE_FACTOR = 20;
+
     private static final long PAUSE_MILLIS_MAX = 30_000;
 
     /** A new leader first serves the clients that have waited for it. */
@@ -59,9 +62,15 @@ final class FanOut implements NamedTask {
         int backlog = broadcasts.pending().size();
         if (!scheduled && backlog > 0) {
             scheduled = true;
-            long pause = broadcasts.isCrowded() ? 0 : pauseMillis / backlog;
-            shard.onceStored(() -> shard.schedule(pause, this));
+            long start = shard.now();
+            shard.onceStored(() -> shard.schedule(pause(shard.now() - start) / backlog, this));
         }
+    }
+
+    private long pause(long commitMillis) {
+        return broadcasts.isCrowded()
+                ? 0
+                : Math.clamp(commitMillis * COMMIT_PAUSE_FACTOR, pauseMillis, PAUSE_MILLIS_MAX);
     }
 
     @Override

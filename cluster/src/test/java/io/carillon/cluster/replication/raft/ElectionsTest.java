@@ -49,6 +49,34 @@ class ElectionsTest {
     }
 
     @Test
+    void theDesignatedSuccessorWinsAfterATimeoutToo() {
+        for (int kills = 0; kills < 6; kills++) {
+            TestGroup.Node leader = settledLeader();
+            group.pass(37L * kills);
+            leader.up = false;
+            assertSame(group.other(leader), group.leader());
+            leader.restart();
+            group.pass(12_000);
+        }
+    }
+
+    @Test
+    void aSuccessorWithAShorterLogIsNotWaitedFor() {
+        TestGroup.Node leader = settledLeader();
+        group.silent.add(group.other(leader).number);
+        leader.append("a");
+        group.pass(20);
+        leader.up = false;
+        group.silent.clear();
+        group.nodes.forEach(node -> node.log.unreachable(leader.id));
+
+        group.pass(850);
+
+        assertEquals(2, leaderships());
+        assertTrue(group.leader().has("a"));
+    }
+
+    @Test
     void aBrokenLinkDoesNotDeposeALeaderThatIsStillHeard() {
         TestGroup.Node leader = settledLeader();
         group.nodes.forEach(node -> node.log.unreachable(leader.id));

@@ -18,6 +18,9 @@ public final class ElectionTimer {
     /** A leader whose link has broken times out after so many heartbeats. */
     static final int SUSPECT_HEARTBEATS = 2;
 
+    /** The head start of a leader's designated successor. */
+    private static final int YIELD_HEARTBEATS = 3;
+
     private final InstantSource clock;
     private final long timeoutMillis;
     private final Random random;
@@ -25,6 +28,7 @@ public final class ElectionTimer {
     private final ElectionBackoff backoff;
     private final BooleanSupplier avoidsLeadership;
     private long endMillis;
+    private long yieldEndMillis;
     private long askedMillis;
     private int rounds;
     private boolean refused;
@@ -64,12 +68,20 @@ public final class ElectionTimer {
         }
     }
 
-    /** The leader is about to time out; one replica stands for election before the others. */
-    void suspect(boolean goesFirst) {
+    /** The leader is about to time out. */
+    void suspect() {
         if (!avoidsLeadership.getAsBoolean()) {
-            endMillis =
-                    clock.millis() + (goesFirst ? 0 : (SUSPECT_HEARTBEATS + 2) * heartbeatMillis);
+            endMillis = clock.millis();
         }
+    }
+
+    /** Should the leader time out now, another replica stands for election first. */
+    void yieldToSuccessor() {
+        yieldEndMillis = clock.millis() + YIELD_HEARTBEATS * heartbeatMillis;
+    }
+
+    void stopYielding() {
+        yieldEndMillis = 0;
     }
 
     /** Any thread. */
@@ -84,7 +96,7 @@ public final class ElectionTimer {
 
     /** True while this node does not stand for election. */
     boolean isRunning() {
-        return clock.millis() < endMillis;
+        return clock.millis() < Math.max(endMillis, yieldEndMillis);
     }
 
     /** How long to wait for votes that are being asked for; at least that long. */

@@ -17,6 +17,7 @@ import io.microraft.impl.state.RaftState;
 import io.microraft.impl.task.LeaderElectionTask;
 import io.microraft.model.log.BaseLogEntry;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
@@ -126,9 +127,9 @@ public final class GroupNode {
     }
 
     /**
-     * True if the followers beyond a quorum fell silent well before the others. No leader can be
-     * elected without this node then, so stepping down over a slow follower would only reload the
-     * shard.
+     * True if the followers beyond a quorum are far behind, or fell silent well before the others.
+     * Nothing can be committed without this node then, so stepping down over a slow follower would
+     * only reload the shard.
      */
     private boolean leadsBareQuorum() {
         LeaderState leader = state().leaderState();
@@ -142,13 +143,18 @@ public final class GroupNode {
         }
         int responding = 0;
         for (FollowerState follower : leader.getFollowerStates().values()) {
-            if (follower.matchIndex() > 0
+            if (isCaughtUp(follower)
                     && newest - follower.responseTimestamp()
                             < silenceMillisMax / clock.slowdown()) {
                 responding++;
             }
         }
         return responding == needed;
+    }
+
+    private boolean isCaughtUp(FollowerState follower) {
+        return follower.matchIndex() > 0
+                && commitIndex() - follower.matchIndex() <= LAG_ENTRIES_MAX;
     }
 
     /** How many times longer than configured the timeouts are now. Any thread. */
@@ -160,11 +166,23 @@ public final class GroupNode {
      * Cuts the leader's timeout short. Its next heartbeat undoes that, and the pre-vote protects a
      * leader that a quorum still hears.
      */
-    public void suspectLeader(boolean goesFirst) {
+    public void suspectLeader() {
         long remaining =
                 TimeUnit.SECONDS.toMillis(ElectionTimer.SUSPECT_HEARTBEATS) / backoffFactor();
         clock.advance(silenceMillisMax - remaining);
-        electionTimer.suspect(goesFirst);
+        electionTimer.suspect();
+    }
+
+    /** At each heartbeat of a follower that is not the leader's designated successor. */
+    public void yieldToSuccessor() {
+        if (hearsLeader()) {
+            electionTimer.yieldToSuccessor();
+        }
+    }
+
+    private boolean isAheadOf(PreVoteRequest candidate) {
+        int byTerm = Integer.compare(termOf(lastIndex()), candidate.getLastLogTerm());
+        return byTerm == 0 ? lastIndex() > candidate.getLastLogIndex() : byTerm > 0;
     }
 
     public void handle(RaftMessage message) {
@@ -172,6 +190,8 @@ public final class GroupNode {
             electionTimer.requested(request);
         } else if (message instanceof VoteResponse vote && !vote.isGranted()) {
             electionTimer.refused();
+        } else if (message instanceof PreVoteRequest candidate && isAheadOf(candidate)) {
+            electionTimer.stopYielding();
         }
         executor.inline(() -> node.handle(message));
         if (adaptedTerm != term()) {
@@ -304,8 +324,7 @@ public final class GroupNode {
         leader.getFollowerStates()
                 .forEach(
                         (slot, follower) -> {
-                            if (follower.matchIndex() > 0
-                                    && commitIndex() - follower.matchIndex() <= LAG_ENTRIES_MAX
+                            if (isCaughtUp(follower)
                                     && now - follower.responseTimestamp() < silenceMax) {
                                 inSync.add((GroupMember) slot);
                             }

@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
  * The leader's end of the log: gathers the records of a turn into one entry, and remembers what
  * they change until they are committed. On the shard's loop.
  *
- * <p>While many entries are under way no more are begun: records gather into larger ones then.
+ * <p>While an entry is uncommitted, records gather into the next. That adds no round trip, since a
+ * follower has one request in flight anyway.
  */
 final class Appender<R> {
-    /** Entries under way from which on records gather. */
+    /** Full entries do not wait for each other, up to so many. */
     private static final int ENTRIES_MAX = 64;
 
     private static final long RECORD_OVERHEAD_BYTES = 16;
@@ -143,7 +144,7 @@ final class Appender<R> {
         if (epoch == null || !node.takesEntries()) {
             return;
         }
-        if (open != null && node.lastIndex() - node.commitIndex() < ENTRIES_MAX) {
+        if (open != null && node.lastIndex() == node.commitIndex()) {
             seal();
         }
         while (!sealed.isEmpty() && node.lastIndex() - node.commitIndex() < ENTRIES_MAX) {

@@ -15,7 +15,6 @@ import io.carillon.cluster.replication.raft.message.Message;
 import io.carillon.cluster.replication.raft.snapshot.ConsistencyCheck;
 import io.carillon.loop.Loop;
 import io.carillon.storage.StorageException;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -181,14 +180,23 @@ public final class ShardReplica<R> {
     public void unreachable(NodeId node) {
         Voter leader = leader();
         if (leader != null && leader.node().equals(node) && !parts.node().leads()) {
-            // Each survivor goes first for its share of the shards, so they share the loading.
-            List<Voter> survivors =
-                    generation.voters().stream().filter(each -> !each.equals(leader)).toList();
-            // The remainder alone would put a survivor's share on one of its loops.
-            int shard = group.shard().number();
-            Voter first = survivors.get((shard + shard / survivors.size()) % survivors.size());
-            parts.node().suspectLeader(generation.indexOf(first) == parts.node().self().number());
+            parts.node().suspectLeader();
         }
+    }
+
+    /**
+     * Each follower is the successor for its share of a leader's shards, so they share the loading.
+     */
+    private boolean hasOtherSuccessor() {
+        GroupMember leader = parts.node().leader();
+        int followers = generation.voters().size() - 1;
+        if (leader == null || parts.node().leads() || followers < 2) {
+            return false;
+        }
+        // The remainder alone would put a follower's share on one of its loops.
+        int shard = group.shard().number();
+        int rank = (shard + shard / (2 * followers)) % followers;
+        return (rank < leader.number() ? rank : rank + 1) != parts.node().self().number();
     }
 
     /** Whether the shard has recently lost a leader unplanned. Any thread. */
@@ -298,6 +306,9 @@ public final class ShardReplica<R> {
         beats.atNext(loop, this::tick);
         touched();
         parts.outbox().beat();
+        if (hasOtherSuccessor()) {
+            parts.node().yieldToSuccessor();
+        }
         parts.upkeep().tick();
         parts.leadership().tick();
         if (parts.upkeep().comparesNow()) {
