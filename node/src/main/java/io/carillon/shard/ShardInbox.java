@@ -10,7 +10,9 @@ import java.util.concurrent.Executor;
  * windows of their senders bound them, except for QoS 0: see {@link #isFull}.
  */
 final class ShardInbox implements Executor {
-    private static final int SLICE_REQUESTS = 512;
+    /** A reattach reads the disk, and the first commits wait for the end of a slice. */
+    private static final int SLICE_REQUESTS = 32;
+
     private static final int HELD_MAX = 20_000;
 
     private final Loop loop;

@@ -63,14 +63,14 @@ final class FanOut implements NamedTask {
         if (!scheduled && backlog > 0) {
             scheduled = true;
             long start = shard.now();
-            shard.onceStored(() -> shard.schedule(pause(shard.now() - start) / backlog, this));
+            boolean hurry = broadcasts.isCrowded();
+            shard.onceStored(
+                    () -> shard.schedule(hurry ? 0 : pause(shard.now() - start) / backlog, this));
         }
     }
 
     private long pause(long commitMillis) {
-        return broadcasts.isCrowded()
-                ? 0
-                : Math.clamp(commitMillis * COMMIT_PAUSE_FACTOR, pauseMillis, PAUSE_MILLIS_MAX);
+        return Math.clamp(commitMillis * COMMIT_PAUSE_FACTOR, pauseMillis, PAUSE_MILLIS_MAX);
     }
 
     @Override

@@ -24,12 +24,18 @@ import org.jspecify.annotations.Nullable;
 public final class SessionLoader {
     // Clients wait for the load, so it gets most of a busy loop's time.
     private static final int SLICE_PAGES = 32;
-    private static final long SLICE_MILLIS = 100;
+    private static final long SLICE_MILLIS_MAX = 100;
+
+    // Slices start short, because the elections of a failed node's other shards need this loop too.
+    private static final long SLICE_MILLIS_MIN = 5;
+    private static final long SLICE_GROWTH_DIVISOR = 10;
+
     private static final int SCANNED_EVICTED_MAX = 1_000;
 
     private final ShardContext shard;
     private final Sessions sessions;
     private final StateReader state;
+    private final long startMillis;
 
     /** Each reads one page, and returns true if it has more. */
     private final Deque<BooleanSupplier> phases = new ArrayDeque<>();
@@ -43,6 +49,7 @@ public final class SessionLoader {
     public SessionLoader(ShardContext shard, Sessions sessions) {
         this.shard = shard;
         this.sessions = sessions;
+        this.startMillis = shard.clock().millis();
         this.state = new StateReader(shard.number(), shard.store());
         sessions.numberFrom(state.nextSession());
         phases.add(sessions.evicted()::loadSlice);
@@ -53,7 +60,13 @@ public final class SessionLoader {
 
     /** Loads the next pages; returns true if more are left. */
     public boolean loadSlice() {
-        long endMillis = shard.clock().millis() + SLICE_MILLIS;
+        long now = shard.clock().millis();
+        long endMillis =
+                now
+                        + Math.clamp(
+                                (now - startMillis) / SLICE_GROWTH_DIVISOR,
+                                SLICE_MILLIS_MIN,
+                                SLICE_MILLIS_MAX);
         for (int pages = 0; pages < SLICE_PAGES && shard.clock().millis() < endMillis; pages++) {
             if (!phases.element().getAsBoolean()) {
                 phases.remove();
