@@ -26,8 +26,10 @@ import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.store.StoredQueues;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,9 @@ final class LeaderImports {
     private final QueueWriter queueing;
     private final RetainedStore retaining;
 
+    /** Sessions that are stored, and wait for other nodes to confirm their routes. */
+    private final Set<CompletableFuture<ImportOutcome>> announcing = new HashSet<>();
+
     LeaderImports(
             ShardContext shard, Sessions sessions, QueueWriter queueing, RetainedStore retaining) {
         this.shard = shard;
@@ -53,13 +58,22 @@ final class LeaderImports {
     }
 
     void retained(Publication publication, boolean dryRun, CompletableFuture<ImportOutcome> done) {
+        requireLeader();
         RetainedRow present = shard.ownRetained().get(publication.message().topic());
         if (present != null && !present.message().expired(shard.now())) {
             whenDurable(() -> done.complete(new ImportOutcome.Kept()), done);
         } else if (dryRun) {
             done.complete(new ImportOutcome.Stored());
         } else {
-            retaining.retain(publication, reason -> done.complete(outcome(reason)));
+            retaining.retain(
+                    publication,
+                    reason -> {
+                        if (reason == ReasonCode.USE_ANOTHER_SERVER) {
+                            done.completeExceptionally(new NotLeader(shard.number()));
+                        } else {
+                            done.complete(outcome(reason));
+                        }
+                    });
         }
     }
 
@@ -75,6 +89,7 @@ final class LeaderImports {
     }
 
     void session(SessionImport part, boolean dryRun, CompletableFuture<ImportOutcome> done) {
+        requireLeader();
         Client known = sessions.find(part.clientId());
         if (known != null && !sessions.isOver(known)) {
             whenDurable(() -> done.complete(new ImportOutcome.Kept()), done);
@@ -109,10 +124,28 @@ final class LeaderImports {
                     session.outbox().committed(end - 1);
                     // As before a SUBACK: what any node accepts after the answer reaches the
                     // session.
+                    announcing.add(done);
                     shard.routeAnnouncer()
-                            .await(shard.number(), () -> done.complete(new ImportOutcome.Stored()));
+                            .await(
+                                    shard.number(),
+                                    () -> {
+                                        announcing.remove(done);
+                                        done.complete(new ImportOutcome.Stored());
+                                    });
                 },
                 done);
+    }
+
+    /** The next leader announces the routes of what is stored. */
+    void ended() {
+        announcing.forEach(done -> done.complete(new ImportOutcome.Stored()));
+        announcing.clear();
+    }
+
+    private void requireLeader() {
+        if (shard.journal().isPaused()) {
+            throw new NotLeader(shard.number());
+        }
     }
 
     /** Why there is no room for the session; null if there is. */
@@ -238,6 +271,11 @@ final class LeaderImports {
     private void whenDurable(Runnable then, CompletableFuture<ImportOutcome> done) {
         Journal journal = shard.journal();
         journal.whenDurable(
-                then, () -> done.completeExceptionally(new ShardStopped(journal.refusal())));
+                then,
+                () ->
+                        done.completeExceptionally(
+                                journal.failure() == ReasonCode.USE_ANOTHER_SERVER
+                                        ? new NotLeader(shard.number())
+                                        : new ShardStopped(journal.refusal())));
     }
 }

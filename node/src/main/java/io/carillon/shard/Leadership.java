@@ -56,6 +56,7 @@ final class Leadership {
 
     private final ShardContext context;
     private final Journal journal;
+    private @Nullable LeaderImports imports;
     private final Sessions sessions;
     private final SessionLoader loader;
     private final SessionRecovery recovery;
@@ -142,6 +143,9 @@ final class Leadership {
     /** Another node leads from here on: whoever waits, or is connected, is sent there. */
     void end(String reason) {
         journal.lose();
+        if (imports != null) {
+            imports.ended();
+        }
         deferred.run();
         reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
@@ -176,7 +180,10 @@ final class Leadership {
     }
 
     LeaderImports imports() {
-        return new LeaderImports(context, sessions, queueing, retaining);
+        if (imports == null) {
+            imports = new LeaderImports(context, sessions, queueing, retaining);
+        }
+        return imports;
     }
 
     /** The sinks' side. */
@@ -315,7 +322,7 @@ final class Leadership {
     }
 
     /** True if another node leads, or will: the connection stays and is sent there. */
-    private boolean isLost() {
+    boolean isLost() {
         return journal.failure() == ReasonCode.USE_ANOTHER_SERVER;
     }
 

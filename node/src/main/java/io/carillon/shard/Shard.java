@@ -279,6 +279,10 @@ final class Shard implements ShardMachine<ShardRecord> {
                 leader -> {
                     try {
                         task.accept(leader, answer);
+                    } catch (ShardStopped e) {
+                        // During a leadership transfer the caller retries at the next leader.
+                        answer.completeExceptionally(
+                                leader.isLost() ? new NotLeader(site.number()) : e);
                     } catch (RuntimeException e) {
                         answer.completeExceptionally(e);
                     }

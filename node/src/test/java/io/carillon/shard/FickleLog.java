@@ -49,6 +49,10 @@ final class FickleLog implements ReplicatedLog<ShardRecord> {
         loop.execute(() -> Objects.requireNonNull(machine).follow("another is elected"));
     }
 
+    void pause() {
+        loop.execute(() -> Objects.requireNonNull(machine).pause("a transfer begins"));
+    }
+
     void win() {
         loop.execute(() -> Objects.requireNonNull(machine).lead(Objects.requireNonNull(epoch)));
     }

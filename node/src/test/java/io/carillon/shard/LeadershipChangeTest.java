@@ -1,6 +1,8 @@
 package io.carillon.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,12 +24,14 @@ import io.carillon.record.PublishSequence;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.ImportOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RouteAnnouncer;
+import io.carillon.shard.api.SessionImport;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.store.Keys;
@@ -42,6 +46,7 @@ import io.carillon.topic.TopicTrie;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -216,6 +221,51 @@ class LeadershipChangeTest {
         others.answer();
         run();
         assertNull(found());
+    }
+
+    @Test
+    void adminWritesDuringATransferAreSentToTheNextLeader() {
+        attach("anna");
+        log.pause();
+        run();
+        List<CompletableFuture<?>> writes =
+                List.of(
+                        importSession(),
+                        shards.imports()
+                                .retained(
+                                        TestNode.publication("t", "x", QoS.AT_LEAST_ONCE, true),
+                                        false),
+                        shards.adminCommit("anna", admin -> admin.delete("anna", "deleted")),
+                        shards.adminCommit("anna", admin -> admin.give("anna", "other", "given")),
+                        shards.admin("anna", admin -> admin.purge("anna", 1, 1)));
+        run();
+        writes.forEach(write -> assertInstanceOf(NotLeader.class, write.exceptionNow()));
+    }
+
+    @Test
+    void aStoredImportIsReportedWhenTheLeaderChanges() {
+        others.slow = true;
+        CompletableFuture<ImportOutcome> outcome = importSession();
+        run();
+        assertFalse(outcome.isDone());
+        log.lose();
+        run();
+        assertEquals(new ImportOutcome.Stored(), outcome.resultNow());
+    }
+
+    private CompletableFuture<ImportOutcome> importSession() {
+        return shards.imports()
+                .session(
+                        new SessionImport(
+                                "moved",
+                                Principal.user("user"),
+                                60,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                0,
+                                0),
+                        false);
     }
 
     @Test

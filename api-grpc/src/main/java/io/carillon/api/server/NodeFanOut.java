@@ -20,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Asks nodes, all at once. Blocks; on virtual threads. */
 public final class NodeFanOut {
@@ -99,8 +100,13 @@ public final class NodeFanOut {
      * half of the time limit, so that a caller with a deadline still learns the reason.
      */
     public Said askWhile(Message request, Predicate<Said> tooEarly) {
+        return askWhile(() -> request, tooEarly);
+    }
+
+    /** The same with a request that changes between attempts; tests each response once. */
+    Said askWhile(Supplier<? extends Message> request, Predicate<Said> tooEarly) {
         Deadline end = Deadline.after(timeoutMillis() / 2, TimeUnit.MILLISECONDS);
-        Said said = ask(request);
+        Said said = ask(request.get());
         while (tooEarly.test(said) && !end.isExpired() && !Context.current().isCancelled()) {
             try {
                 Thread.sleep(REPEAT_AFTER);
@@ -108,7 +114,7 @@ public final class NodeFanOut {
                 Thread.currentThread().interrupt();
                 break;
             }
-            said = ask(request);
+            said = ask(request.get());
         }
         return said;
     }

@@ -43,6 +43,11 @@ public interface SessionOwner {
     /** True while too much waits to become durable: publishers should pause. */
     boolean congested();
 
+    /** True while a backlog builds up: publishers whose acknowledgements are slow should pause. */
+    default boolean lagging() {
+        return false;
+    }
+
     /** The disk that has no room for messages now, for people; null if all have. */
     @Nullable String fullDisk();
 
