@@ -36,6 +36,7 @@ record CarillonSetup(Path work, String name, Path program, List<String> settings
               bind: 127.0.0.1:0
             mqtt:
               receiveMax: 65535
+              maxInflight: 1024
               outbound:
                 maxBytes: 64MiB
               queue:

@@ -79,7 +79,7 @@ final class LoadCases {
         int devices = quick ? 500 : 5_000;
         String title = String.format(Locale.ROOT, "%,d devices, ", devices);
         String words =
-                "fleet --payload 64 --sources 20 --window %s --devices %s --connections %s"
+                "fleet --threads 2 --payload 64 --sources 20 --window %s --devices %s --connections %s"
                         .formatted(window, devices, devices);
         return List.of(
                 LoadCase.timed(

@@ -19,6 +19,11 @@ public interface MessageRouter {
      */
     @Nullable ReasonCode publish(Publication publication, Match match, @Nullable Receipt receipt);
 
+    /** True while too many messages wait to be routed: publishers should pause. */
+    default boolean congested() {
+        return false;
+    }
+
     /**
      * Gives a message of a shared subscription to another member, or drops it where there is none.
      *

@@ -25,6 +25,7 @@ final class FakeSessions implements SessionOwner {
     boolean held;
     boolean sessionPresent;
     boolean congested;
+    boolean lagging;
     @Nullable String fullDisk;
     int drained;
     private long attachments;
@@ -79,6 +80,11 @@ final class FakeSessions implements SessionOwner {
     @Override
     public boolean congested() {
         return congested;
+    }
+
+    @Override
+    public boolean lagging() {
+        return lagging;
     }
 
     @Override

@@ -465,6 +465,28 @@ final class PublishTest {
         assertEquals(1, broker.count(NetCount.PUBLISHERS_PAUSED));
     }
 
+    @Test
+    void aLaggingNodePausesOnlyPublishersWithSlowAcknowledgements() {
+        TestBroker broker = new TestBroker();
+        TestClient slow = broker.open().in(MqttVersion.V5, "slow");
+        TestClient fast = broker.open().in(MqttVersion.V5, "fast");
+        broker.sessions.lagging = true;
+        broker.router.held = true;
+        slow.send(publish("a", "1", QoS.AT_LEAST_ONCE, 1));
+        broker.pass(300);
+        slow.send(publish("a", "2", QoS.AT_LEAST_ONCE, 2));
+        fast.send(publish("b", "1", QoS.AT_LEAST_ONCE, 1), publish("b", "2", QoS.AT_LEAST_ONCE, 2));
+        broker.pass(2);
+        assertEquals(List.of(fast), reading(List.of(slow, fast)));
+        broker.sessions.lagging = false;
+        broker.pass(2);
+        assertEquals(List.of(slow, fast), reading(List.of(slow, fast)));
+    }
+
+    private static List<TestClient> reading(List<TestClient> clients) {
+        return clients.stream().filter(each -> each.channel().config().isAutoRead()).toList();
+    }
+
     /** Two a second, and two at once: nothing is lost, it takes longer. */
     @Test
     void readsMoreSlowlyFromWhoPublishesTooMuch() {

@@ -113,9 +113,11 @@ final class Fleet implements AutoCloseable {
         return backends;
     }
 
+    /** Devices leave the first loop to the backends, whose round trip limits their rate. */
     private Device device(int number, boolean hasSession) {
+        int threads = settings.threads();
         return new Device(
-                run.loops().loop(number),
+                run.loops().loop(threads == 1 ? 0 : 1 + number % (threads - 1)),
                 run.durableClient(DEVICE, number),
                 topics(number),
                 settings.payloadBytes(),

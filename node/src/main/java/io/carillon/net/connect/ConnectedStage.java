@@ -251,11 +251,22 @@ public final class ConnectedStage implements Stage {
         if (congested()) {
             connection.count(NetCount.PUBLISHERS_PAUSED);
             connection.deliveryLoop().backPressure().pause(connection.gate(), this::congested);
+        } else if (publish != null
+                && broker.sessions().lagging()
+                && publish.outrunsAcknowledgements()) {
+            // Only these, so that one stalled shard or sink does not pause all publishers.
+            connection.count(NetCount.PUBLISHERS_PAUSED);
+            connection
+                    .deliveryLoop()
+                    .lagPressure()
+                    .pause(connection.gate(), () -> congested() || broker.sessions().lagging());
         }
     }
 
     private boolean congested() {
-        return broker.deliveryLoops().congested() || broker.sessions().congested();
+        return broker.deliveryLoops().congested()
+                || broker.sessions().congested()
+                || broker.router().congested();
     }
 
     private void silent() {

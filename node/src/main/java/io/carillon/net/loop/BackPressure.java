@@ -2,21 +2,28 @@ package io.carillon.net.loop;
 
 import io.carillon.loop.OnEventLoop;
 import io.netty.channel.EventLoop;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Stops reading from the publishers of one event loop while other loops or shards cannot follow. It
- * looks again every few milliseconds: who waits need not be known to those who are waited for.
+ * Pauses reads from the publishers of one event loop while a condition lasts. It polls, so the
+ * congested parts need not know who waits.
+ *
+ * <p>Publishers resume in order and in growing batches. Each may have a backlog in its socket, so
+ * resuming a fleet at once would exceed every limit many times over.
  */
 @OnEventLoop
 public final class BackPressure {
     private static final int RETRY_MILLIS = 2;
 
+    private static final int BATCH_STEP = 8;
+
     private final EventLoop loop;
-    private List<ReadGate> paused = new ArrayList<>();
+    private final Deque<ReadGate> paused = new ArrayDeque<>();
+    private boolean polling;
+    private int batch;
 
     BackPressure(EventLoop loop) {
         this.loop = loop;
@@ -29,7 +36,9 @@ public final class BackPressure {
         }
         gate.close(ReadGate.Reason.BACK_PRESSURE);
         paused.add(gate);
-        if (paused.size() == 1) {
+        batch = 0;
+        if (!polling) {
+            polling = true;
             retryLater(congested);
         }
     }
@@ -39,14 +48,16 @@ public final class BackPressure {
     }
 
     private void retry(BooleanSupplier congested) {
-        if (congested.getAsBoolean()) {
-            retryLater(congested);
-            return;
-        }
-        List<ReadGate> open = paused;
-        paused = new ArrayList<>();
-        for (ReadGate gate : open) {
-            gate.open(ReadGate.Reason.BACK_PRESSURE);
+        batch = congested.getAsBoolean() ? 0 : batch + BATCH_STEP;
+        try {
+            for (int i = 0; i < batch && !paused.isEmpty(); i++) {
+                paused.remove().open(ReadGate.Reason.BACK_PRESSURE);
+            }
+        } finally {
+            polling = !paused.isEmpty();
+            if (polling) {
+                retryLater(congested);
+            }
         }
     }
 }

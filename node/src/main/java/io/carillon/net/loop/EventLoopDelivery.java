@@ -41,6 +41,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
     private final Inbox<HandOut> inbox = new Inbox<>();
     private final LoopMemory memory;
     private final BackPressure backPressure;
+    private final BackPressure lagPressure;
     private final Timeouts timeouts;
     private final NetCounts counts = new NetCounts();
     private final PacketCounts received = new PacketCounts();
@@ -60,6 +61,7 @@ public final class EventLoopDelivery implements DeliveryLoop {
         this.inboxBytesMax = inboxBytesMax;
         this.memory = memory;
         this.backPressure = new BackPressure(loop);
+        this.lagPressure = new BackPressure(loop);
         this.timeouts = new Timeouts(loop);
     }
 
@@ -96,6 +98,11 @@ public final class EventLoopDelivery implements DeliveryLoop {
 
     public BackPressure backPressure() {
         return backPressure;
+    }
+
+    /** For publishers that wait until the node has stopped lagging, which takes longer. */
+    public BackPressure lagPressure() {
+        return lagPressure;
     }
 
     public Timeouts timeouts() {

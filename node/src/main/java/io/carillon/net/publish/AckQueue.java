@@ -6,7 +6,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.loop.EventLoopDelivery;
 import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.Deque;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,15 +27,21 @@ final class AckQueue {
     }
 
     private static final int INITIAL_CAPACITY = 4;
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final EventLoopDelivery deliveryLoop;
     private final Sink sink;
     private final long timeoutMillis;
-    private final Queue<PendingAck> pending = new ArrayDeque<>(INITIAL_CAPACITY);
+    private final Deque<PendingAck> pending = new ArrayDeque<>(INITIAL_CAPACITY);
     private final AtomicBoolean woken = new AtomicBoolean();
     private @Nullable Future<?> check;
     private @Nullable PendingAck watched;
     private volatile boolean cleared;
+
+    // One acknowledgement at a time is timed, and only while isSlow is asked.
+    private @Nullable PendingAck timed;
+    private long timedSinceNanos;
+    private boolean wasSlow;
 
     AckQueue(EventLoopDelivery deliveryLoop, Sink sink, long timeoutMillis) {
         this.deliveryLoop = deliveryLoop;
@@ -80,6 +86,23 @@ final class AckQueue {
         } else if (first != null) {
             watch();
         }
+    }
+
+    /** Whether the client has several messages in flight, and its acknowledgements take long. */
+    boolean isSlow() {
+        if (timed == null) {
+            timed = pending.peekLast();
+            timedSinceNanos = nowNanos();
+        }
+        return pending.size() > 1 && (wasSlow || isTimedSlow());
+    }
+
+    private boolean isTimedSlow() {
+        return nowNanos() - timedSinceNanos > SLOW_NANOS;
+    }
+
+    private long nowNanos() {
+        return deliveryLoop.loop().ticker().nanoTime();
     }
 
     int size() {
@@ -133,6 +156,10 @@ final class AckQueue {
                 return;
             }
             pending.remove();
+            if (first.equals(timed)) {
+                timed = null;
+                wasSlow = isTimedSlow();
+            }
             sink.acknowledge(first.packetId(), first.qos(), outcome);
         }
     }

@@ -296,6 +296,11 @@ public final class PublishFlow implements AckQueue.Sink {
         quota.sent(packet);
     }
 
+    /** Whether the client publishes faster than its messages are acknowledged. */
+    public boolean outrunsAcknowledgements() {
+        return acks.isSlow();
+    }
+
     public void ended() {
         acks.clear();
         if (throttle != null) {

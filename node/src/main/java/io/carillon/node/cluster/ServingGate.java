@@ -120,6 +120,11 @@ final class ServingGate implements SessionOwner {
     }
 
     @Override
+    public boolean lagging() {
+        return dispatcher.lagging();
+    }
+
+    @Override
     public boolean hasSinks() {
         return sessions.hasSinks();
     }

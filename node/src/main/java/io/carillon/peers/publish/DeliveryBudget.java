@@ -1,6 +1,7 @@
 package io.carillon.peers.publish;
 
 import io.carillon.peers.publish.DeliveryStream.State;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
@@ -9,9 +10,18 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * cluster loop, read on any thread.
  */
 final class DeliveryBudget {
+    /** A backlog that is always allowed, so that throughput can grow from zero. */
+    private static final int BACKLOG_MIN = 1_024;
+
     private final long congestedBytes;
     private final long reserveBytes;
     private final AtomicLongArray bytes = new AtomicLongArray(State.values().length);
+
+    /** Deliveries to receivers that are not unavailable. */
+    private final AtomicLong backlog = new AtomicLong();
+
+    private long completed;
+    private volatile long completedPerTick;
 
     DeliveryBudget(long congestedBytes, long bytesMax) {
         this.congestedBytes = congestedBytes;
@@ -19,8 +29,29 @@ final class DeliveryBudget {
     }
 
     @SuppressWarnings("EnumOrdinal") // an index that is never stored
-    void add(State state, long change) {
+    void add(State state, long deliveries, long change) {
         bytes.addAndGet(state.ordinal(), change);
+        if (state != State.UNAVAILABLE) {
+            backlog.addAndGet(deliveries);
+        }
+    }
+
+    void completed() {
+        completed++;
+    }
+
+    /** Updates the moving average of the throughput. */
+    void tick() {
+        completedPerTick = (3 * completedPerTick + completed) / 4;
+        completed = 0;
+    }
+
+    /**
+     * Whether the backlog exceeds a tick of work. Bytes alone allow many seconds of small messages,
+     * and heartbeats and consumers would queue behind them.
+     */
+    boolean lagging(int undispatched) {
+        return backlog.get() + undispatched > BACKLOG_MIN + completedPerTick;
     }
 
     @SuppressWarnings("EnumOrdinal")

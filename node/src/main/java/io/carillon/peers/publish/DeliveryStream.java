@@ -25,6 +25,7 @@ final class DeliveryStream {
     private volatile State state;
     private long leaderlessMillis;
     private long bytes;
+    private long deliveries;
 
     private @Nullable NodeId leader;
     private int holds;
@@ -111,14 +112,16 @@ final class DeliveryStream {
     }
 
     private void enter(State next) {
-        budget.add(state, -bytes);
-        budget.add(next, bytes);
+        budget.add(state, -deliveries, -bytes);
+        budget.add(next, deliveries, bytes);
         state = next;
     }
 
-    private void count(long change) {
+    private void count(int sign, PendingDelivery delivery) {
+        long change = (long) sign * delivery.bytes();
+        deliveries += sign;
         bytes += change;
-        budget.add(state, change);
+        budget.add(state, sign, change);
     }
 
     /** Pauses until as many calls of {@link #release}. */
@@ -146,7 +149,7 @@ final class DeliveryStream {
 
     void add(PendingDelivery delivery) {
         delivery.number(++lastNumber);
-        count(delivery.bytes());
+        count(1, delivery);
         delivery.previous = newest;
         if (newest == null) {
             oldest = delivery;
@@ -175,7 +178,8 @@ final class DeliveryStream {
         }
         delivery.previous = null;
         delivery.next = null;
-        count(-delivery.bytes());
+        count(-1, delivery);
+        budget.completed();
         return true;
     }
 

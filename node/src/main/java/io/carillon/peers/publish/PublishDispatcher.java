@@ -102,12 +102,18 @@ public final class PublishDispatcher implements ShardDelivery {
         return budget.congested();
     }
 
+    /** Whether the backlog is large for the current throughput. Any thread. */
+    public boolean lagging() {
+        return budget.lagging(loop.pending());
+    }
+
     /**
      * Counts time against the shards without a leader. One that exceeds the limit is unavailable
      * until it has a leader again: what needs it is rejected.
      */
     public void age(long millis, long failoverMillisMax) {
         loop.assertInside();
+        budget.tick();
         sender.age(millis, failoverMillisMax);
     }
 

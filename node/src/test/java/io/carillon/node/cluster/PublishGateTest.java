@@ -1,6 +1,7 @@
 package io.carillon.node.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.lease.Lease;
@@ -98,6 +99,19 @@ class PublishGateTest {
         assertEquals(List.of("a SUCCESS", "b SUCCESS", "c SUCCESS"), answered);
         publish("d", QoS.AT_LEAST_ONCE);
         assertEquals("d", handedOut.getLast());
+    }
+
+    @Test
+    void aBacklogPausesPublishersBeforeAnythingIsRejected() {
+        for (int i = 0; i < 5_000; i++) {
+            publish("a", QoS.AT_LEAST_ONCE);
+        }
+        loop.runUntilIdle();
+        assertTrue(publishGate.congested());
+        assertEquals(List.of(), answered);
+        hold();
+        assertFalse(publishGate.congested());
+        assertEquals(5_000, handedOut.size());
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.carillon.topic.Match;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class PublishGate implements ShardRouter, MessageRouter {
     private static final int OVERHEAD_BYTES = 256;
 
+    /** All that waits is routed in one task, which must not cost the lease again. */
+    private static final int CONGESTED_MESSAGES = 4_096;
+
     private final Loop loop;
     private final Router router;
     private final long bytesMax;
@@ -40,7 +44,7 @@ public final class PublishGate implements ShardRouter, MessageRouter {
 
     // On the loop.
     private final Queue<Held> waiting = new ArrayDeque<>();
-    private long waitingBytes;
+    private final AtomicLong waitingBytes = new AtomicLong();
 
     private record Held(Runnable task, Receipt receipt, int bytes) {}
 
@@ -65,7 +69,7 @@ public final class PublishGate implements ShardRouter, MessageRouter {
         loop.assertInside();
         while (!waiting.isEmpty() && isHeld()) {
             Held first = waiting.remove();
-            waitingBytes -= first.bytes();
+            waitingBytes.addAndGet(-first.bytes());
             // Else it may have been published elsewhere since, by another leader or over a newer
             // connection: nobody gets it from here.
             boolean stands = first.receipt().isCurrent();
@@ -138,6 +142,11 @@ public final class PublishGate implements ShardRouter, MessageRouter {
         }
     }
 
+    @Override
+    public boolean congested() {
+        return behind.get() > CONGESTED_MESSAGES || waitingBytes.get() > bytesMax / 4;
+    }
+
     private boolean isFree() {
         return behind.get() == 0 && isHeld();
     }
@@ -154,9 +163,9 @@ public final class PublishGate implements ShardRouter, MessageRouter {
                 () -> {
                     if (waiting.isEmpty() && isHeld()) {
                         pass(task);
-                    } else if (waitingBytes + bytes <= bytesMax) {
+                    } else if (waitingBytes.get() + bytes <= bytesMax) {
                         waiting.add(new Held(task, receipt, bytes));
-                        waitingBytes += bytes;
+                        waitingBytes.addAndGet(bytes);
                     } else {
                         pass(() -> receipt.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR));
                     }
