@@ -47,7 +47,7 @@ final class LeaderImports {
     private final RetainedStore retaining;
 
     /** Sessions that are stored, and wait for other nodes to confirm their routes. */
-    private final Set<CompletableFuture<ImportOutcome>> announcing = new HashSet<>();
+    private final Set<Runnable> announcing = new HashSet<>();
 
     LeaderImports(
             ShardContext shard, Sessions sessions, QueueWriter queueing, RetainedStore retaining) {
@@ -124,13 +124,14 @@ final class LeaderImports {
                     session.outbox().committed(end - 1);
                     // As before a SUBACK: what any node accepts after the answer reaches the
                     // session.
-                    announcing.add(done);
+                    Runnable stored = () -> done.complete(new ImportOutcome.Stored());
+                    announcing.add(stored);
                     shard.routeAnnouncer()
                             .await(
                                     shard.number(),
                                     () -> {
-                                        announcing.remove(done);
-                                        done.complete(new ImportOutcome.Stored());
+                                        announcing.remove(stored);
+                                        stored.run();
                                     });
                 },
                 done);
@@ -138,7 +139,7 @@ final class LeaderImports {
 
     /** The next leader announces the routes of what is stored. */
     void ended() {
-        announcing.forEach(done -> done.complete(new ImportOutcome.Stored()));
+        announcing.forEach(Runnable::run);
         announcing.clear();
     }
 
