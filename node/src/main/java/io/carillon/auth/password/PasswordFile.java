@@ -39,6 +39,8 @@ public final class PasswordFile implements UserSource {
     /** A smaller file is cheap to replace, which is atomic. */
     private static final long APPEND_BYTES_MIN = 16 << 10;
 
+    private static final long REWRITE_MILLIS_MAX = 30_000;
+
     private final Path path;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile Users users = Users.NONE;
@@ -138,7 +140,11 @@ public final class PasswordFile implements UserSource {
     /** Like {@link #set} for several users, with at most one write. */
     public synchronized void setAll(Map<String, List<String>> hashesByUser)
             throws PasswordFileException {
-        refresh();
+        List<Object> stamp = stamp();
+        if (stamp.isEmpty() || !stamp.equals(loaded)) {
+            use(parse(readForChange()));
+            loaded = stamp;
+        }
         Map<String, List<String>> changes = new TreeMap<>(hashesByUser);
         changes.entrySet().removeIf(each -> hashes(each.getKey()).equals(each.getValue()));
         if (changes.isEmpty()) {
@@ -150,7 +156,7 @@ public final class PasswordFile implements UserSource {
                 && append(User.parse(first.getKey(), first.getValue()))) {
             return;
         }
-        String changed = PasswordLine.replace(read(), changes);
+        String changed = PasswordLine.replace(readForChange(), changes);
         Users next = parse(changed);
         write(changed);
         loaded = List.of();
@@ -249,6 +255,19 @@ public final class PasswordFile implements UserSource {
         } catch (PasswordFileException e) {
             throw new PasswordFileException(path + ", " + e.getMessage());
         }
+    }
+
+    /**
+     * An editor truncates the file before it writes; a change based on that state would be lost.
+     */
+    private String readForChange() throws PasswordFileException {
+        String text = read();
+        long age = System.currentTimeMillis() - path.toFile().lastModified();
+        if (text.isEmpty() && !users.all().isEmpty() && Math.abs(age) < REWRITE_MILLIS_MAX) {
+            throw new PasswordFileException(
+                    path + " was just emptied and may be being rewritten; retry in 30 s");
+        }
+        return text;
     }
 
     private String read() throws PasswordFileException {

@@ -120,4 +120,15 @@ final class PasswordFileEditsTest {
             assertEquals(other.users().fingerprint(), node.file().users().fingerprint());
         }
     }
+
+    @Test
+    void aRemovalHoldsWhileAnEditorHasTruncatedTheFile() throws Exception {
+        try (var node = node("a", "ann:" + OLD)) {
+            Files.writeString(node.file().path(), "");
+            edit("ann");
+            node.sync();
+            Files.writeString(node.file().path(), "ann:%1$s\nbob:%1$s\n".formatted(OLD));
+            assertEquals("bob:" + OLD + "\n", synced(node));
+        }
+    }
 }
