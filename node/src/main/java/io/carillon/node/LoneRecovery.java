@@ -4,12 +4,16 @@ import io.carillon.admin.Backups;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.Voter;
+import io.carillon.cluster.ownership.founding.BootstrapRecord;
+import io.carillon.cluster.ownership.founding.BootstrapStatus;
+import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.replication.raft.RaftLog;
 import io.carillon.cluster.replication.raft.store.StoredReplica;
 import io.carillon.cluster.scaling.RequestFiles;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.NodeKeys;
+import io.carillon.node.cluster.ClusterCore;
 import io.carillon.node.deployment.StartException;
 import io.carillon.storage.Store;
 import java.io.IOException;
@@ -28,7 +32,8 @@ import java.util.stream.Stream;
  */
 final class LoneRecovery {
     private final CarillonConfig config;
-    private final NodeId self;
+    private NodeId self;
+    private int shards;
     private final Set<NodeId> gone;
     private final PrintStream out;
 
@@ -43,14 +48,40 @@ final class LoneRecovery {
         this.self = new NodeId(config.get(NodeKeys.NAME));
         this.gone = nodes(gone);
         this.out = out;
+        this.shards = config.get(ClusterKeys.SHARDS);
+    }
+
+    private void refuseStandalone() throws StartException {
         if (!config.get(ClusterKeys.ENABLED)) {
             throw new StartException(
-                    "cluster.enabled is false: a standalone node has nothing to recover");
+                    "cluster.enabled is false and "
+                            + config.dataDir()
+                            + " has no cluster data: a standalone node has nothing to recover");
         }
-        if (this.gone.contains(self)) {
+    }
+
+    private void refuseSelf() throws StartException {
+        if (gone.contains(self)) {
             throw new StartException(
                     "node " + self + " is this one: run the command on a surviving node");
         }
+    }
+
+    /**
+     * A maintenance pod has neither the name nor the configuration of the node whose volume it
+     * mounts.
+     */
+    private void useStoredIdentity(Store store) throws StartException {
+        BootstrapStatus held = new StoredBootstrapRecord(store, ClusterCore.SPACE).held();
+        BootstrapRecord cluster = held == null ? null : held.bootstrapRecord();
+        if (held == null || cluster == null) {
+            refuseStandalone();
+        } else {
+            self = held.from().node();
+            shards = cluster.shards();
+            out.println("This data directory belongs to node " + self + ".");
+        }
+        refuseSelf();
     }
 
     private static Set<NodeId> nodes(List<String> names) throws StartException {
@@ -73,8 +104,13 @@ final class LoneRecovery {
      */
     int run(boolean yes) throws StartException {
         RequestFiles requests = new RequestFiles(config.dataDir());
+        if (!requests.isUsed()) {
+            refuseStandalone();
+            refuseSelf();
+        }
         try (Store store = StoppedNode.store(config)) {
-            NodeRecord.check(store, config.get(ClusterKeys.SHARDS));
+            useStoredIdentity(store);
+            NodeRecord.check(store, shards);
             refuseBackupBesideMajority(store);
             List<ShardId> lost = look(store);
             if (!yes) {
@@ -112,7 +148,7 @@ final class LoneRecovery {
         if (!Backups.isCopy(config.dataDir())) {
             return;
         }
-        for (int i = 0; i < config.get(ClusterKeys.SHARDS); i++) {
+        for (int i = 0; i < shards; i++) {
             StoredReplica replica = StoredReplica.read(store, self, new ShardId(i));
             if (replica != null && hasMajority(replica)) {
                 throw new StartException(
@@ -131,7 +167,7 @@ final class LoneRecovery {
     private List<ShardId> look(Store store) {
         List<ShardId> lost = new ArrayList<>();
         int others = 0;
-        for (int i = 0; i < config.get(ClusterKeys.SHARDS); i++) {
+        for (int i = 0; i < shards; i++) {
             StoredReplica replica = StoredReplica.read(store, self, new ShardId(i));
             if (replica == null || hasMajority(replica)) {
                 others++;

@@ -100,7 +100,10 @@ final class RecoveryIT {
                         HarnessException.class,
                         () -> last.command("--recover-alone", "node-1,node-2"));
         assertTrue(dry.getMessage().contains("NOTHING HAS BEEN CHANGED"), dry.getMessage());
+        last.configure(
+                List.of("node.name=maintenance", "cluster.enabled=false", Cluster.DEFAULT_SHARDS));
         String done = last.command("--recover-alone", "node-1,node-2", "--yes");
+        last.configure(List.of());
         assertTrue(done.contains("DONE: " + SHARDS + " shards were recovered"), done);
 
         last.launch();
