@@ -1,7 +1,12 @@
 package io.carillon.admin;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.carillon.testing.BrokerProcess;
 import io.carillon.testing.Carillonctl;
+import io.carillon.testing.Commands;
+import io.carillon.testing.HarnessException;
 import io.carillon.testing.WithOwnNodes;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -65,6 +70,26 @@ final class AdminCertificatesIT {
         carillonctl.expect(
                 NOT_ALLOWED, "watcher", "retained", "set", "a", "b", "--context", "watcher");
         carillonctl.expect("Retained for a", "retained", "set", "a", "b", "--context", "boss");
+    }
+
+    @Test
+    void theEnvironmentPinsTheServerCertificate() {
+        assertTrue(listNodesPinning("server.pem").contains("ready"));
+        String refused =
+                assertThrows(HarnessException.class, () -> listNodesPinning("guest.pem"))
+                        .getMessage();
+        assertTrue(refused.contains("is not the one in CARILLONCTL_SERVER_CERTIFICATE"), refused);
+    }
+
+    private static String listNodesPinning(String file) {
+        return Commands.run(
+                "env",
+                "HOME=" + folder,
+                "CARILLONCTL_ADDRESS=localhost:" + broker.address("admin").getPort(),
+                "CARILLONCTL_SERVER_CERTIFICATE=" + folder.resolve(file),
+                BrokerProcess.LAUNCHER.resolveSibling("carillonctl").toString(),
+                "node",
+                "list");
     }
 
     @Test

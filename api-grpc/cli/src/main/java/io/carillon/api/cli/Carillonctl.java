@@ -133,7 +133,8 @@ final class Carillonctl implements AutoCloseable {
                         : given.or(
                                 Contexts.read(environment)
                                         .find(context.isEmpty() ? known : context));
-        return all.complete();
+        String fallback = environment.getOrDefault("CARILLONCTL_ADDRESS", "");
+        return all.or(new Target(fallback, "", "", "", "", false)).complete();
     }
 
     Target given(String certificate, String key, boolean tls) {

@@ -90,13 +90,17 @@ public final class Link implements AutoCloseable {
     }
 
     private static ChannelCredentials credentials(Target target, Map<String, String> environment) {
-        if (!target.tls()) {
+        String pinned = environment.getOrDefault(PinnedCertificate.VARIABLE, "");
+        if (!target.tls() && pinned.isEmpty()) {
             return InsecureChannelCredentials.create();
         }
         TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
         try {
             if (!target.ca().isEmpty()) {
                 tls.trustManager(TlsManagers.trust(CertificateFile.read(Path.of(target.ca()))));
+            } else if (!pinned.isEmpty()) {
+                tls.trustManager(
+                        new PinnedCertificate(CertificateFile.read(Path.of(pinned)).getFirst()));
             }
             if (!target.certificate().isEmpty()) {
                 tls.keyManager(
