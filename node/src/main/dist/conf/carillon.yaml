@@ -362,7 +362,7 @@ cluster:
     # The cluster.bind port of the discovered nodes; defaults to this node's
     #port: 5701
   kubernetes:
-    # For kubernetes discovery: the Service's namespace
+    # Namespace of the Service (for kubernetes discovery) and of the StatefulSet
     #namespace: default
     # For kubernetes discovery: the headless Service whose endpoints are the nodes
     #service: carillon-nodes
@@ -370,6 +370,10 @@ cluster:
     #port: 5701
     # URL of the Kubernetes API server
     #url: https://kubernetes.default.svc
+    # The StatefulSet that runs this node; a pod that is scaled away decommissions itself
+    #statefulSet: carillon
+    # How long a pod that is scaled away may move its replicas before node.shutdownTimeout begins
+    #decommissionTimeout: 5m
   tls:
     # This node's certificate chain (PEM) for mutual TLS (mTLS) on cluster.peerBind
     #certificate: node.pem

@@ -15,6 +15,7 @@ import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.cluster.DiscoveryConfig;
 import io.carillon.config.cluster.DiscoveryKeys;
 import io.carillon.config.cluster.PeerTlsConfig;
+import io.carillon.config.cluster.StatefulSetConfig;
 import io.carillon.config.listener.ListenerAccess;
 import io.carillon.config.listener.ListenerConfig;
 import io.carillon.config.listener.ListenerKeys;
@@ -65,6 +66,7 @@ public record CarillonConfig(
         MqttSnConfig mqttSn,
         AddressConfig addresses,
         DiscoveryConfig discovery,
+        Optional<StatefulSetConfig> statefulSet,
         Optional<PeerTlsConfig> clusterTls,
         List<ClientClassConfig> classes,
         Map<String, BridgeConfig> bridges,
@@ -143,6 +145,7 @@ public record CarillonConfig(
                 MqttSnConfig.from(values, problems),
                 AddressConfig.from(values),
                 DiscoveryKeys.from(values),
+                StatefulSetConfig.from(values),
                 PeerTlsConfig.from(values),
                 ClientClassConfig.from(values, problems),
                 BridgeKeys.from(values, problems),

@@ -33,6 +33,7 @@ public record CommandLine(
         RECOVER_ALONE,
         MAKE_STANDALONE,
         RESTORE,
+        CHECK_SETTINGS,
         CHECK,
         PRINT_CONFIG,
         VERSION,
@@ -44,6 +45,7 @@ public record CommandLine(
                     "--config",
                     "--set",
                     "--check",
+                    "--check-settings",
                     "--print-config",
                     "--recover-alone",
                     "--make-standalone",
@@ -62,6 +64,7 @@ public record CommandLine(
               --config FILE     read the configuration from a YAML file
               --set KEY=VALUE   override a key, such as node.dataDir=/var/lib/carillon
               --check           check the configuration and its files, then exit with 0 or 1
+              --check-settings  the same, but ignore the files that settings name
               --print-config    print the effective configuration, secrets masked, then exit
               --version         print the version, then exit
               --help            print this help, then exit
@@ -117,6 +120,7 @@ public record CommandLine(
                     backup = file(argument, value(argument, rest, problems), problems);
                 }
                 case "--yes" -> yes = true;
+                case "--check-settings" -> actions.add(Action.CHECK_SETTINGS);
                 case "--check" -> actions.add(Action.CHECK);
                 case "--print-config" -> actions.add(Action.PRINT_CONFIG);
                 case "--version" -> actions.add(Action.VERSION);

@@ -48,6 +48,16 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
      * @throws ConfigException if the file cannot be read, or a key or value is wrong
      */
     public EffectiveConfig read(Optional<Path> file, List<String> sets) throws ConfigException {
+        return read(file, sets, new Problems());
+    }
+
+    /** The same, but the files that settings name need not exist. */
+    EffectiveConfig readSettings(Optional<Path> file, List<String> sets) throws ConfigException {
+        return read(file, sets, new Problems(false));
+    }
+
+    private EffectiveConfig read(Optional<Path> file, List<String> sets, Problems problems)
+            throws ConfigException {
         String text;
         try {
             text = file.isPresent() ? text(file.get()) : "";
@@ -56,13 +66,18 @@ public record ConfigReader(Map<String, String> environment, String hostName, Mem
             putAllButFile(sets, values, new Problems());
             throw new ConfigException(e.problems(), values.get(LogConfig.FORMAT));
         }
-        return read(file.map(Path::toString).orElse("no file"), text, sets);
+        return read(file.map(Path::toString).orElse("no file"), text, sets, problems);
     }
 
     /** The same, of a file that was read already. */
     EffectiveConfig read(String fileName, String fileText, List<String> sets)
             throws ConfigException {
-        Problems problems = new Problems();
+        return read(fileName, fileText, sets, new Problems());
+    }
+
+    private EffectiveConfig read(
+            String fileName, String fileText, List<String> sets, Problems problems)
+            throws ConfigException {
         Values values = new Values();
         // Each source wins over those before it.
         List<Setting> file = YamlSource.read(fileName, fileText, problems);

@@ -60,6 +60,10 @@ public sealed interface Startup {
                 case HELP -> print(CommandLine.HELP, out);
                 case VERSION -> print("carillon " + Version.TEXT + "\n", out);
                 case PRINT_CONFIG -> print(read(line, reader).toYaml(), out);
+                case CHECK_SETTINGS -> {
+                    check(reader.readSettings(line.file(), line.sets()).config(), out);
+                    yield print("the settings are valid\n", out);
+                }
                 case CHECK -> check(read(line, reader).config(), out);
                 case RECOVER_ALONE ->
                         new RecoverAlone(read(line, reader).config(), line.gone(), line.yes());

@@ -231,6 +231,14 @@ public enum Metric {
             GAUGE, "cluster.nodes.expected", "Expected number of nodes in the cluster"),
     CLUSTER_MAJORITY(
             GAUGE, "cluster.majority", "1 while a quorum (majority) of nodes is reachable"),
+    SHARDS_WITHOUT_QUORUM(
+            GAUGE,
+            "cluster.shards.without.quorum",
+            "Shards of which this node cannot reach a majority of the replicas"),
+    LAST_BACKUP(
+            GAUGE,
+            "cluster.backup.last.success.timestamp.seconds",
+            "When this node last served a complete cluster backup; 0 if never"),
     CLUSTER_READY(GAUGE, "cluster.ready", "1 while this node serves clients"),
     CLUSTER_SLOW(
             GAUGE,

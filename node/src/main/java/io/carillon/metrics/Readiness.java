@@ -2,6 +2,8 @@ package io.carillon.metrics;
 
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Readiness {
     private final ConcurrentSkipListMap<String, String> reasons = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<String, String> warnings = new ConcurrentSkipListMap<>();
+    private volatile Supplier<List<String>> cluster = List::of;
 
     /** Not ready for that reason, until {@link #ready} is called with the same name. */
     public void notReady(String name, String reason) {
@@ -38,7 +41,19 @@ public final class Readiness {
 
     /** What operators should know though the node serves clients; usually empty. */
     public List<String> warnings() {
-        return List.copyOf(warnings.values());
+        return Stream.concat(warnings.values().stream(), clusterProblems().stream()).toList();
+    }
+
+    /** Sets the source of {@link #clusterProblems}, which must not block. */
+    public void watchCluster(Supplier<List<String>> problems) {
+        cluster = problems;
+    }
+
+    /**
+     * Why parts of the cluster are unavailable. Another node would not serve clients any better.
+     */
+    public List<String> clusterProblems() {
+        return cluster.get();
     }
 
     /** Why the node is not ready; empty if it is. */

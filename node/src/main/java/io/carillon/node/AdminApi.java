@@ -10,6 +10,7 @@ import io.carillon.admin.NodeFacts;
 import io.carillon.admin.SinkAnswers;
 import io.carillon.admin.UpgradeFinalizer;
 import io.carillon.admin.backup.BackupService;
+import io.carillon.admin.backup.LastBackup;
 import io.carillon.admin.backup.Snapshots;
 import io.carillon.admin.client.ClientHandlers;
 import io.carillon.admin.connector.ConnectorService;
@@ -99,6 +100,7 @@ record AdminApi(
         Bridges bridges,
         Sinks sinks,
         NodeCertificates certificates,
+        LastBackup lastBackup,
         Supplier<@Nullable Listeners> listeners) {
 
     /**
@@ -215,7 +217,8 @@ record AdminApi(
                         config().get(ClusterKeys.NAME),
                         core.shards().count(),
                         core.metadata().features(),
-                        core.time()));
+                        core.time(),
+                        lastBackup));
         services.add(new RebalanceService(nodes));
         ClientAccess access = core.access();
         services.addAll(

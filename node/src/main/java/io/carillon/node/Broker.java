@@ -1,5 +1,6 @@
 package io.carillon.node;
 
+import io.carillon.admin.backup.LastBackup;
 import io.carillon.api.server.AdminCounts;
 import io.carillon.ban.Ban;
 import io.carillon.ban.Flapping;
@@ -81,6 +82,7 @@ public final class Broker implements AutoCloseable {
     private Optional<InetSocketAddress> httpAddress = Optional.empty();
     private Optional<AdminApi.Addresses> adminAddresses = Optional.empty();
     private String stored = "";
+    private Runnable decommission = () -> {};
     private CompletableFuture<Void> serving = new CompletableFuture<>();
     private CompletableFuture<String> over = new CompletableFuture<>();
 
@@ -141,6 +143,8 @@ public final class Broker implements AutoCloseable {
         Core core = Core.start(effective, store, parts, listenCounts.refusals());
         stored = core.stored();
         Deployment deployment = core.deployment();
+        decommission = deployment::decommissionIfRemoved;
+        core.readiness().watchCluster(deployment::problems);
         IoLoops ioLoops = core.ioLoops();
 
         // Connections, as listeners will make them.
@@ -164,6 +168,7 @@ public final class Broker implements AutoCloseable {
         Sinks sinks = SinkHostAdapter.sinks(config, core);
         SnCounts sensorCounts = new SnCounts();
         AdminCounts adminCounts = new AdminCounts();
+        LastBackup lastBackup = new LastBackup(config.dataDir());
         LoopWatch loops =
                 parts.add(
                         "loop watch",
@@ -181,6 +186,7 @@ public final class Broker implements AutoCloseable {
         BrokerMetrics.Builder counted =
                 Counters.of(core, connections, listenCounts)
                         .read(Metric.LOG_LINES_LOST, logLinesLost)
+                        .read(Metric.LAST_BACKUP, lastBackup::epochSecond)
                         .read(Metric.FEATURE_LEVEL, core.metadata().features()::current)
                         .read(Metric.FEATURE_LEVEL_SUPPORTED, () -> FeatureLevel.LATEST)
                         .read(Metric.METADATA_STALE_SHARDS, core.metadata()::staleShards)
@@ -243,6 +249,7 @@ public final class Broker implements AutoCloseable {
                             bridges,
                             sinks,
                             certificates,
+                            lastBackup,
                             opened::get);
             adminAddresses = Optional.of(admin.start(parts));
         }
@@ -324,6 +331,11 @@ public final class Broker implements AutoCloseable {
         }
         new OutboundCertificates(all).watch(config, core.connectors());
         return all;
+    }
+
+    /** See {@link Deployment#decommissionIfRemoved}. Clients are served meanwhile. */
+    void decommissionIfRemoved() {
+        decommission.run();
     }
 
     /** Reloads credentials, ACLs and certificates. Blocks. */

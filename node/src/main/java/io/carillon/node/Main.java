@@ -20,6 +20,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ public final class Main {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");
 
     private static final String BUFFERS_MAX = "io.netty.maxDirectMemory";
+    private static final String DNS_TTL = "networkaddress.cache.ttl";
 
     private Main() {}
 
@@ -37,6 +39,12 @@ public final class Main {
     public static void main(String[] arguments) {
         // Java remembers for ten seconds that a host is unknown, and name services start late.
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        // Restarted pods have new addresses, and Java's 30 seconds would add to those of the DNS
+        // server.
+        if (Security.getProperty(DNS_TTL) == null
+                && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty(DNS_TTL, "1");
+        }
         ReloadSignal hangup = new ReloadSignal();
         ConfigReader reader = ConfigReader.ofProcess();
         switch (Startup.of(List.of(arguments), reader, System.out, System.err)) {
@@ -166,6 +174,9 @@ public final class Main {
      */
     private static void stop(
             CompletableFuture<Broker> started, CarillonConfig config, Logging logging, int status) {
+        if (status == 0 && started.state() == Future.State.SUCCESS) {
+            started.join().decommissionIfRemoved();
+        }
         long timeoutMillis = config.get(NodeKeys.SHUTDOWN_TIMEOUT);
         Thread.ofPlatform()
                 .daemon()

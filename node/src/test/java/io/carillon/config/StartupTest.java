@@ -52,6 +52,19 @@ final class StartupTest {
     }
 
     @Test
+    void checkSettingsIgnoresMissingFilesButNotUnknownKeys() {
+        assertEquals(
+                new Startup.Exit(0),
+                start(
+                        "--check-settings",
+                        "--set",
+                        "admin.tls.certificate=/no/c",
+                        "--set",
+                        "admin.tls.privateKey=/no/k"));
+        assertEquals(new Startup.Exit(1), start("--check-settings", "--set", "a=b"));
+    }
+
+    @Test
     void checkOfABadOne() {
         assertEquals(new Startup.Exit(1), start("--check", "--set", "a=b", "--set", "c=d"));
         assertEquals("", text(out));

@@ -161,6 +161,13 @@ public final class PeerLinks {
         return all;
     }
 
+    /** The peers that this node cannot connect to, with the cause. */
+    public Map<NodeId, String> failures() {
+        Map<NodeId, String> all = new TreeMap<>();
+        links.forEach((peer, link) -> all.compute(peer, (_, _) -> link.sender().failure()));
+        return all;
+    }
+
     /** How often this node refused another one, or was refused. */
     public long refusals() {
         return context.refusals().count();

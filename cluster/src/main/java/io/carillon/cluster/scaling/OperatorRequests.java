@@ -4,6 +4,7 @@ import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ownership.intent.ScalingRequest;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Finds out what the operator asks of the cluster at this node. Called on the cluster loop, must
@@ -21,4 +22,7 @@ public interface OperatorRequests {
      * soon as they are away for a moment. Must not block.
      */
     default void takeBack(Set<NodeId> gone) {}
+
+    /** Asks the orchestrator, if there is one, how many nodes can be running at most. */
+    default void countNodes(IntConsumer answer) {}
 }

@@ -205,6 +205,11 @@ public final class Scaling {
         return own.leaves();
     }
 
+    /** True once this node is decommissioned. */
+    public boolean hasLeft() {
+        return own.leaves() && holdsNothing();
+    }
+
     /** The nodes that may lead shards. */
     public Set<NodeId> fit() {
         Set<NodeId> present = present();
@@ -228,7 +233,7 @@ public final class Scaling {
 
     /** That this node has left and may be stopped for good, for people; null if not. */
     private @Nullable String left() {
-        return own.leaves() && holdsNothing()
+        return hasLeft()
                 ? "this node has left the cluster: it holds no replicas, and may be stopped for good"
                 : null;
     }
@@ -269,6 +274,9 @@ public final class Scaling {
                 .map(Voter::node)
                 .forEach(known::add);
         count();
+        if (countsUnusedNodes()) {
+            around.requests().countNodes(nodes -> loop.offer(() -> confirmSize(nodes)));
+        }
         findReplaced();
         complain();
         askLeaders();
@@ -337,6 +345,29 @@ public final class Scaling {
                     next);
         }
         replacing = next;
+    }
+
+    /** True if all replicas are on reachable nodes, yet others count for the quorum. */
+    private boolean countsUnusedNodes() {
+        Set<NodeId> present = present();
+        return (present.size() < around.members().size() || !present.containsAll(expected))
+                && isEachLed()
+                && around.leaders().all().stream()
+                        .flatMap(shard -> shard.voters().stream())
+                        .allMatch(voter -> present.contains(voter.node()));
+    }
+
+    /**
+     * If every node that can be running is reachable, none is beyond a partition: cluster.size is
+     * outdated.
+     */
+    private void confirmSize(int nodesMax) {
+        Set<NodeId> present = present();
+        if (!stopped && nodesMax == present.size() && countsUnusedNodes()) {
+            known.retainAll(present);
+            expected = Set.copyOf(known);
+            around.members().resize(nodesMax);
+        }
     }
 
     private int staying(Set<NodeId> nodes) {

@@ -32,18 +32,21 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
     private final int shards;
     private final FeatureLevel features;
     private final InstantSource clock;
+    private final LastBackup last;
 
     public BackupService(
             NodeFanOut nodes,
             String cluster,
             int shards,
             FeatureLevel features,
-            InstantSource clock) {
+            InstantSource clock,
+            LastBackup last) {
         this.nodes = nodes;
         this.cluster = cluster;
         this.shards = shards;
         this.features = features;
         this.clock = clock;
+        this.last = last;
     }
 
     @Override
@@ -65,6 +68,7 @@ public final class BackupService extends BackupServiceGrpc.BackupServiceImplBase
             header.setSnapshotsUntil(AdminViews.time(clock.millis()))
                     .setFeatureLevel(features.current());
             long bytes = send(snapshot, header.build(), stream);
+            last.record(clock.instant());
             LOG.info("sent cluster backup {}: {} shards, {} bytes", header.getId(), shards, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e); // it writes to memory

@@ -5,6 +5,7 @@ import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
 import io.carillon.config.schema.Problems;
 import io.carillon.config.schema.Types;
+import io.carillon.config.schema.Units;
 import io.carillon.config.schema.ValueType;
 import io.carillon.config.schema.Values;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class DiscoveryKeys {
                     "cluster.kubernetes.namespace",
                     LABEL,
                     "default",
-                    "For kubernetes discovery: the Service's namespace");
+                    "Namespace of the Service (for kubernetes discovery) and of the StatefulSet");
 
     static final Key<String> SERVICE =
             KEYS.optional(
@@ -83,6 +84,20 @@ public final class DiscoveryKeys {
                             "a URL such as https://kubernetes.default.svc"),
                     "https://kubernetes.default.svc",
                     "URL of the Kubernetes API server");
+
+    static final Key<String> STATEFUL_SET =
+            KEYS.optional(
+                    "cluster.kubernetes.statefulSet",
+                    LABEL,
+                    "carillon",
+                    "The StatefulSet that runs this node; a pod that is scaled away decommissions itself");
+
+    static final Key<Long> DECOMMISSION_TIMEOUT =
+            KEYS.of(
+                    "cluster.kubernetes.decommissionTimeout",
+                    Units.millis("0", "24h"),
+                    "5m",
+                    "How long a pod that is scaled away may move its replicas before node.shutdownTimeout begins");
 
     private DiscoveryKeys() {}
 
@@ -113,9 +128,13 @@ public final class DiscoveryKeys {
         for (Key<?> key : missing(way, values)) {
             problems.add(word + " needs " + key.path() + ": " + key.comment());
         }
+        boolean statefulSet = values.isGiven(STATEFUL_SET.path());
+        if (statefulSet && !values.isGiven(NAMESPACE.path())) {
+            problems.add(STATEFUL_SET.path() + " needs " + NAMESPACE.path());
+        }
         for (Mode other : Mode.values()) {
             for (Key<?> key : other == way ? List.<Key<?>>of() : keys(other)) {
-                if (values.isGiven(key.path())) {
+                if (values.isGiven(key.path()) && !(statefulSet && key.equals(NAMESPACE))) {
                     problems.add(
                             values.origin(key.path()), key.path() + " does not apply to " + word);
                 }

@@ -9,7 +9,21 @@ public final class Problems {
     private static final int SHOWN_MAX = 100;
 
     private final List<String> found = new ArrayList<>();
+    private final boolean checksFiles;
     private int more;
+
+    public Problems() {
+        this(true);
+    }
+
+    public Problems(boolean checksFiles) {
+        this.checksFiles = checksFiles;
+    }
+
+    /** Whether a missing file is a problem. */
+    boolean checksFiles() {
+        return checksFiles;
+    }
 
     public void add(Origin origin, String cause) {
         add(origin + ": " + cause);

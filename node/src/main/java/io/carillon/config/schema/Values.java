@@ -62,7 +62,7 @@ public final class Values {
     }
 
     public void requireReadable(String path, Path file, Problems problems) {
-        if (!(Files.isRegularFile(file) && Files.isReadable(file))) {
+        if (problems.checksFiles() && !(Files.isRegularFile(file) && Files.isReadable(file))) {
             problems.add(origin(path), path + ": no readable file at " + file.toAbsolutePath());
         }
     }

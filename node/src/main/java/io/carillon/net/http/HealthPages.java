@@ -22,6 +22,10 @@ record HealthPages(Supplier<List<String>> standing, Readiness readiness) {
         return answer("ready", readiness.reasons(), readiness.warnings());
     }
 
+    HttpAnswer cluster() {
+        return answer("available", readiness.clusterProblems(), List.of());
+    }
+
     private static HttpAnswer answer(String status, List<String> reasons, List<String> warnings) {
         boolean well = reasons.isEmpty();
         StringBuilder body =

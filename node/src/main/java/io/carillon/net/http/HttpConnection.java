@@ -77,10 +77,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         switch (path(request)) {
             case "/metrics" -> metrics(context, keepAlive);
+            case "/health/cluster" -> send(context, health.cluster(), keepAlive);
             case "/health/live" -> send(context, health.live(), keepAlive);
             case "/health/ready" -> send(context, health.ready(), keepAlive);
             default -> {
-                String text = "not found; use /metrics, /health/live or /health/ready\n";
+                String text =
+                        "not found; use /health/cluster, /metrics, /health/live or /health/ready\n";
                 send(context, HttpAnswer.text(404, text), keepAlive);
             }
         }

@@ -7,6 +7,7 @@ import io.carillon.ban.Bans;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.ShardId;
+import io.carillon.cluster.Voter;
 import io.carillon.cluster.link.grpc.GrpcLinks;
 import io.carillon.cluster.link.grpc.LinkException;
 import io.carillon.cluster.link.grpc.LinkTls;
@@ -14,18 +15,23 @@ import io.carillon.cluster.membership.ClusterMember;
 import io.carillon.cluster.membership.ClusterTime;
 import io.carillon.cluster.membership.JoinFailed;
 import io.carillon.cluster.membership.LookupMap;
+import io.carillon.cluster.membership.Members;
+import io.carillon.cluster.membership.Peer;
 import io.carillon.cluster.membership.SharedMap;
 import io.carillon.cluster.membership.SharedMapSettings;
 import io.carillon.cluster.messaging.HostResolver;
 import io.carillon.cluster.messaging.LateBindings;
 import io.carillon.cluster.ownership.DrainReport;
+import io.carillon.cluster.ownership.ShardQuorums;
 import io.carillon.cluster.ownership.founding.StoredBootstrapRecord;
 import io.carillon.cluster.protocol.LookupPages;
 import io.carillon.cluster.replication.LogStats;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.RaftLog;
+import io.carillon.cluster.scaling.OperatorRequests;
 import io.carillon.cluster.scaling.RequestReader;
+import io.carillon.cluster.scaling.Scaling;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.NodeKeys;
@@ -36,8 +42,10 @@ import io.carillon.loop.GuardedClock;
 import io.carillon.loop.Loop;
 import io.carillon.metadata.store.ReplicatedMetadata;
 import io.carillon.metrics.BrokerMetrics;
+import io.carillon.metrics.Metric;
 import io.carillon.metrics.Table;
 import io.carillon.net.connection.RouteBarrier;
+import io.carillon.node.cluster.kubernetes.StatefulSetScaling;
 import io.carillon.node.cluster.messaging.CoreHost;
 import io.carillon.node.deployment.Deployment;
 import io.carillon.node.deployment.StartException;
@@ -56,7 +64,9 @@ import io.netty.channel.ChannelHandler;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +75,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,6 +96,7 @@ public final class ClusterNode implements Deployment {
     private final GrpcLinks links;
     private final ClusterCore core;
     private final GuardedClock time;
+    private final Optional<StatefulSetScaling> statefulSet;
     private final Consumer<@Nullable String> readiness;
     private @Nullable ClusterMember member;
     private @Nullable SharedBans bans;
@@ -104,6 +116,12 @@ public final class ClusterNode implements Deployment {
         this.core = core;
         this.time = time;
         this.readiness = readiness;
+        OperatorRequests files = new RequestReader(setup.requests());
+        this.statefulSet =
+                setup.config()
+                        .statefulSet()
+                        .map(each -> new StatefulSetScaling(each, setup.self().name(), files));
+        core.requests(statefulSet.isPresent() ? statefulSet.get() : files);
     }
 
     /**
@@ -162,7 +180,7 @@ public final class ClusterNode implements Deployment {
                                     ends,
                                     metadata),
                             eventLoops);
-            core.requests(new RequestReader(setup.requests()));
+
             return new ClusterNode(setup, store, log, links, core, time, readiness);
         } catch (LinkException e) {
             log.close();
@@ -207,6 +225,7 @@ public final class ClusterNode implements Deployment {
     @Override
     public void count(BrokerMetrics.Builder metrics) {
         core.figures().count(metrics);
+        metrics.read(Metric.SHARDS_WITHOUT_QUORUM, () -> quorums().lost().size());
     }
 
     @Override
@@ -367,6 +386,58 @@ public final class ClusterNode implements Deployment {
     @Override
     public CompletableFuture<String> stopReason() {
         return core.expelled();
+    }
+
+    @Override
+    public List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        quorums().problem().ifPresent(problems::add);
+        links.links()
+                .failures()
+                .forEach(
+                        (peer, cause) ->
+                                problems.add(
+                                        "cannot connect to node "
+                                                + peer
+                                                + ": "
+                                                + cause
+                                                + "; check the network, and that cluster.tls of each node trusts the other's CA"));
+        return problems;
+    }
+
+    private ShardQuorums quorums() {
+        Members members = core.members();
+        List<Peer> present = members == null ? List.of() : members.present();
+        return ShardQuorums.of(
+                core.leaders().shards(),
+                core.leaders().all(),
+                present.stream()
+                        .map(peer -> new Voter(peer.node(), peer.incarnation().disk()))
+                        .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public void decommissionIfRemoved() {
+        Scaling scaling = core.scaling();
+        Members members = core.members();
+        if (scaling == null
+                || members == null
+                || !members.hasMajority() && log.replicas().isEmpty()) {
+            return;
+        }
+        statefulSet.ifPresent(each -> each.decommissionIfRemoved(() -> hasLeft(scaling)));
+    }
+
+    private boolean hasLeft(Scaling scaling) {
+        try {
+            return onLoop(
+                    () -> {
+                        scaling.inquire();
+                        return scaling.hasLeft();
+                    });
+        } catch (StartException _) {
+            return false;
+        }
     }
 
     /** Hands on what this node leads; see {@link ClusterCore#drain}. Blocks, at most 30 s. */

@@ -122,6 +122,14 @@ public interface Deployment extends AutoCloseable {
     /** Completes with a reason if the node has to stop. */
     CompletableFuture<String> stopReason();
 
+    /** Moves this node's replicas to others if the orchestrator is removing it. Blocks. */
+    default void decommissionIfRemoved() {}
+
+    /** Why shards or other nodes are unavailable, with the next step. Does not block. */
+    default List<String> problems() {
+        return List.of();
+    }
+
     /** Hands on what the node leads. Blocks. */
     void drain();
 

@@ -46,6 +46,10 @@ final class ClusterCommand {
                     }
                     head.add("Feature level", featureLevel(cluster));
                     cluster.getNodesList().stream()
+                            .flatMap(node -> node.getWarningsList().stream())
+                            .distinct()
+                            .forEach(each -> head.add("Warning", Cell.bad(each)));
+                    cluster.getNodesList().stream()
                             .filter(Node::getSelf)
                             .flatMap(node -> node.getDifferingSettingsList().stream())
                             .forEach(each -> head.add("Config mismatch", Cell.bad(each)));

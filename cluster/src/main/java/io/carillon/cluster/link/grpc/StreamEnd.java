@@ -4,6 +4,7 @@ import io.carillon.cluster.link.frame.Frame;
 import io.carillon.cluster.link.frame.PeerConnection;
 import io.carillon.loop.Loop;
 import io.grpc.Status;
+import javax.net.ssl.SSLException;
 
 /**
  * Handles gRPC's events for either end of a stream: pass it on, on the loop, until this end has
@@ -47,6 +48,11 @@ final class StreamEnd {
         if (cause == null) {
             String description = status.getDescription();
             return description == null ? status.getCode().toString() : description;
+        }
+        for (Throwable each = cause; each != null; each = each.getCause()) {
+            if (each instanceof SSLException) {
+                return "TLS failure: " + innermost(cause);
+            }
         }
         return innermost(cause);
     }

@@ -72,6 +72,7 @@ public final class Sender implements OutboundConnection.Owner {
 
     private long saidNanos;
     private volatile long roundTripMillis;
+    private volatile @Nullable String failure;
 
     public Sender(
             NodeId peer,
@@ -101,6 +102,11 @@ public final class Sender implements OutboundConnection.Owner {
     /** Of the last heartbeat that was answered. Any thread. */
     public long roundTripMillis() {
         return roundTripMillis;
+    }
+
+    /** Why the last connection attempt failed; null if it did not. Any thread. */
+    public @Nullable String failure() {
+        return failure;
     }
 
     /** Dials the peer there from now on; a connection that stands remains. */
@@ -326,6 +332,7 @@ public final class Sender implements OutboundConnection.Owner {
     private void up(LinkIdentity now) {
         state = State.UP;
         upBeats = 0;
+        failure = null;
         toldUnreachable = false;
         toldTooLarge = false;
         counters.connects.increment();
@@ -352,6 +359,7 @@ public final class Sender implements OutboundConnection.Owner {
         hangUp(null);
         state = State.WAITING;
         outbox.setUp(false);
+        failure = wasUp ? null : reason;
         calls.failSent(reason);
         outflow.settle();
         dialAgain.run();

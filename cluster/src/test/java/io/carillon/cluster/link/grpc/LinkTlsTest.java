@@ -1,5 +1,7 @@
 package io.carillon.cluster.link.grpc;
 
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +10,9 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +55,20 @@ class LinkTlsTest {
     }
 
     @Test
+    void aBundleTrustsTheOldAndTheNewCaOfTheSameName() throws Exception {
+        X509Bundle next = authority();
+        Files.writeString(
+                folder.resolve("ca.pem"), authority.getCertificatePEM() + next.getCertificatePEM());
+        try (GrpcNode a = node("a", files("a", authority));
+                GrpcNode b = node("b", files("b", next))) {
+            a.to(b);
+            b.to(a);
+            a.expect("up b 1");
+            b.expect("up a 1");
+        }
+    }
+
+    @Test
     void aPlainNodeIsNotAccepted() throws Exception {
         try (RefusalTexts texts = new RefusalTexts();
                 GrpcNode a = node("a", files("a", authority));
@@ -71,9 +89,17 @@ class LinkTlsTest {
                 GrpcNode b = node("b", wrong)) {
             a.to(b);
             assertNotNull(texts.next("node b at"));
+            await().atMost(1, TimeUnit.MINUTES)
+                    .until(
+                            () ->
+                                    a.grpc.links()
+                                            .failures()
+                                            .toString()
+                                            .startsWith("{b=TLS failure: "));
             files("b", authority);
             b.grpc.reloadCertificates();
             a.expect("up b 1");
+            assertEquals(Map.of(), a.grpc.links().failures());
             // What is no good is not taken up.
             Files.writeString(wrong.certificate(), "nonsense");
             Files.writeString(wrong.authority(), authority().getCertificatePEM());

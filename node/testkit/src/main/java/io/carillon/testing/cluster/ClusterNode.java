@@ -212,6 +212,11 @@ public final class ClusterNode implements AutoCloseable {
         return health().status();
     }
 
+    /** The body of {@code /health/cluster}. */
+    public String clusterHealth() {
+        return http().get("/health/cluster", HTTP_TIMEOUT_MILLIS).body();
+    }
+
     private HttpStatus.Response health() {
         return http().get("/health/ready", HTTP_TIMEOUT_MILLIS);
     }
