@@ -2,9 +2,15 @@
 # global.imagePullSecrets are added to image.pullSecrets.
 global: {}
 
-# Number of nodes. Three tolerate one failure; five with cluster.replicas: 5 tolerate two. Decommission nodes before
-# you scale down: see docs/kubernetes-operations.md#scaling-down.
+# Number of nodes. Three tolerate one failure; five with cluster.replicas: 5 tolerate two. A change restarts no node.
 replicaCount: 3
+
+# On scale-down, surplus pods move their data to the others first: see docs/kubernetes-operations.md#scaling-down.
+decommission:
+  # Creates a Role that can read this StatefulSet's replica count.
+  enabled: true
+  # Time limit for the transfer; added to the termination grace period. Ordinary restarts don't wait for it.
+  timeoutSeconds: 300
 
 image:
   # Build it from docker/Dockerfile and push it where your nodes can pull it.
@@ -80,10 +86,16 @@ nodeTls:
   certManager:
     enabled: false
     issuerRef: {name: "", kind: Issuer, group: cert-manager.io}
+  # Secret whose ca.crt is a bundle of all trusted CAs; replaces the ca.crt of the certificate's Secret. See
+  # docs/kubernetes-operations.md#rotating-the-ca.
+  caSecretName: ""
 
 # Any other broker settings, in the format of conf/carillon.yaml. Clients without a certificate are rejected until you
 # configure access or config.auth. For a trial: auth: {allowAnonymous: true}.
 config: {}
+# A hook that validates the configuration with the new image before an upgrade replaces any pod.
+configCheck:
+  enabled: true
 
 # Extra JVM options, such as -Xmx3g. By default the heap is nearly half of the memory limit.
 javaOptions: ""
@@ -132,6 +144,7 @@ httpRoute:
 persistence:
   # For tests, false keeps up to size of data on the host and deletes it with the pod. Cannot be changed in an upgrade.
   enabled: true
+  # To change it, see docs/kubernetes-operations.md#growing-volumes.
   size: 20Gi
   # QoS 1 and 2 latency depends on fsync, so use local or provisioned-IOPS SSDs. Empty for the default class.
   storageClassName: ""
@@ -140,6 +153,31 @@ persistence:
   # Volume retention policy on uninstall and on scale-down: Retain or Delete.
   whenDeleted: Retain
   whenScaled: Retain
+
+# Scheduled cluster backups: see docs/kubernetes-operations.md#scheduled-backups. Enabling them restarts the nodes.
+backup:
+  enabled: false
+  # An existing PersistentVolumeClaim for the files, named NAMESPACE.NAME.TIME.zip.
+  claimName: ""
+  # Secret whose key token is an API token with the role admin.
+  tokenSecretName: ""
+  schedule: "0 2 * * *"
+  timeZone: UTC
+  # Number of backups to keep.
+  keep: 7
+  # Time limit for one backup, including retries.
+  timeoutSeconds: 14400
+  # Age of the last backup at which CarillonBackupStale fires; longer than the schedule's interval.
+  staleAfterHours: 26
+  # By default the Job requests 100m and 256Mi, and is limited to 768Mi.
+  resources: {}
+
+# Restores a cluster backup into a new release: see docs/kubernetes-operations.md#restoring-into-a-new-release.
+restore:
+  # An existing PersistentVolumeClaim that holds the backup.
+  claimName: ""
+  # The backup's path on that volume. No node runs until you clear it.
+  file: ""
 
 # A node sizes its heap and caches from its memory limit (at least 384Mi), or from the host's memory if there is no
 # limit. See docs/kubernetes.md#sizing.

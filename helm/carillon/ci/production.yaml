@@ -45,3 +45,4 @@ metrics:
   serviceMonitor: {enabled: true, labels: {release: prometheus}}
   prometheusRule: {enabled: true, labels: {release: prometheus}}
   dashboards: {enabled: true, annotations: {grafana_folder: MQTT}}
+backup: {enabled: true, claimName: backups, tokenSecretName: backup-token}

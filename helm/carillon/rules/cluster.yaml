@@ -28,6 +28,19 @@ groups:
             Start the missing node. If it is permanently lost, run `carillonctl node remove NAME` so that its replicas
             are rebuilt on other nodes.
 
+      - alert: CarillonShardsWithoutQuorum
+        expr: max by (job) (carillon_cluster_shards_without_quorum) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Shards of {{ $labels.job }} have no quorum"
+          description: "{{ $value }} shards cannot reach a majority of their replicas, so their sessions and retained messages are unavailable."
+          runbook: >-
+            `carillonctl cluster status` and /health/cluster name the shards and the missing nodes. Start those nodes
+            with their data. After a scale-down, keep the volumes, scale up again, and allow more time for
+            decommissioning before you repeat it.
+
       - alert: CarillonShardWithoutLeader
         expr: sum by (job, shard) (carillon_shard_leader) == 0
         for: 1m

@@ -13,6 +13,9 @@
 {{- if and (ne .Values.tls.clientAuth "none") (not .Values.tls.clientCaSecretName) -}}
 {{- fail "tls.clientAuth needs tls.clientCaSecretName: a Secret whose ca.crt verifies client certificates" -}}
 {{- end -}}
+{{- if and .Values.nodeTls.caSecretName (not (include "carillon.nodeTlsSecret" .)) -}}
+{{- fail "nodeTls.caSecretName needs a node certificate: set nodeTls.secretName or nodeTls.certManager" -}}
+{{- end -}}
 {{- range $what, $tls := dict "tls" .Values.tls "nodeTls" .Values.nodeTls -}}
 {{- if and $tls.certManager.enabled (not $tls.certManager.issuerRef.name) -}}
 {{- fail (printf "%s.certManager needs issuerRef.name, the cert-manager issuer" $what) -}}
@@ -35,11 +38,9 @@
 {{- include "carillon.checks.ports" . -}}
 {{- include "carillon.checks.webSocket" . -}}
 {{- include "carillon.checks.updateStrategy" . -}}
+{{- include "carillon.checks.backup" . -}}
 {{- if .Release.IsUpgrade -}}
-{{- include "carillon.checks.sameVolumes" . -}}
-{{- end -}}
-{{- if and .Release.IsUpgrade (not .Values.autoscaling.enabled) -}}
-{{- include "carillon.checks.fewerNodes" . -}}
+{{- include "carillon.checks.upgrade" . -}}
 {{- end -}}
 {{- end }}
 
@@ -100,31 +101,19 @@
 {{- end -}}
 {{- end }}
 
-{{/* Kubernetes refuses that, too, but does not say which value it was. */}}
-{{- define "carillon.checks.sameVolumes" -}}
-{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "carillon.fullname" .) -}}
-{{- $persistent := not (empty .spec.volumeClaimTemplates) -}}
-{{- if ne $persistent (not (empty (include "carillon.persistent" $))) -}}
-{{- fail (printf "persistence.enabled is %t for the running nodes and cannot be changed in an upgrade: keep it, or install another release" $persistent) -}}
+{{- define "carillon.checks.backup" -}}
+{{- if (.Values.backup).enabled -}}
+{{- if not (and .Values.backup.claimName .Values.backup.tokenSecretName) -}}
+{{- fail "backup needs claimName and tokenSecretName: see docs/kubernetes-operations.md#scheduled-backups" -}}
+{{- end -}}
+{{- if not (include "carillon.adminPorts" . | fromYaml).admin -}}
+{{- fail "backup can't reach the admin API: remove config.admin.bind and config.admin.enabled" -}}
+{{- end -}}
+{{- if not (or (include "carillon.adminCertificate" .) (.Values.config.admin).allowPlaintext) -}}
+{{- fail "backup would send its token and all data in plaintext: set nodeTls or config.admin.tls, or config.admin.allowPlaintext if another layer encrypts the traffic" -}}
 {{- end -}}
 {{- end -}}
-{{- end }}
-
-{{/*
-Fewer nodes than there are: those that would go must have given up their data, which is when they are not
-ready any more. A mere rendering does not see the cluster, and finds nothing wrong.
-*/}}
-{{- define "carillon.checks.fewerNodes" -}}
-{{- $name := include "carillon.fullname" . -}}
-{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
-{{- if $running -}}
-{{- range untilStep (int .Values.replicaCount) (int $running.spec.replicas) 1 -}}
-{{- $pod := lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name .) -}}
-{{- range (dig "status" "conditions" list $pod) -}}
-{{- if and (eq .type "Ready") (eq .status "True") -}}
-{{- fail (printf "replicaCount %d would stop %s, which still holds replicas. Decommission it first, and wait until it is not ready: kubectl exec -n %s %s -- touch /var/lib/carillon/leave" (int $.Values.replicaCount) $pod.metadata.name $.Release.Namespace $pod.metadata.name) -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
+{{- if and (.Values.restore).file (not (and .Values.restore.claimName (include "carillon.persistent" .))) -}}
+{{- fail "restore.file needs restore.claimName, the volume that holds it, and persistence.enabled" -}}
 {{- end -}}
 {{- end }}

@@ -14,7 +14,35 @@ environment. Values of `config` win.
 {{- with .Values.access.aclSecretName }}
 {{- $_ := set $config "acl" (dict "file" "/etc/carillon/access/acl.yaml") }}
 {{- end }}
+{{- if (.Values.backup).enabled }}
+{{- $_ := set $config "admin" (include "carillon.config.admin" . | fromYaml) }}
+{{- end }}
 {{- mergeOverwrite $config (deepCopy .Values.config) | toYaml -}}
+{{- end }}
+
+{{/* The files of the configuration Secret. */}}
+{{- define "carillon.configData" -}}
+carillon.yaml: {{ include "carillon.config" . | printf "%s\n" | b64enc }}
+{{- if (.Values.backup).enabled }}
+no-tokens: {{ b64enc "# A remote admin API requires a token file. The backup uses an API token instead.\n" }}
+{{- end }}
+{{- end }}
+
+{{/* Opens the admin API for the backup Job. */}}
+{{- define "carillon.config.admin" -}}
+bind: "{{ include "carillon.anyAddress" . }}:9883"
+tokens: /etc/carillon/no-tokens
+{{- $admin := .Values.config.admin | default dict }}
+{{- if and (include "carillon.nodeTlsSecret" .) (not $admin.tls) (not $admin.allowPlaintext) }}
+tls:
+  certificate: /etc/carillon/nodes/tls.crt
+  privateKey: /etc/carillon/nodes/tls.key
+{{- end }}
+{{- end }}
+
+{{/* The path of the admin API's certificate; empty without TLS. */}}
+{{- define "carillon.adminCertificate" -}}
+{{- (((include "carillon.config" . | fromYaml).admin).tls).certificate | default "" -}}
 {{- end }}
 
 {{/* All addresses of the pod; those of IPv4 only unless others are asked for. */}}

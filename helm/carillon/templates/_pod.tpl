@@ -17,6 +17,22 @@
 - name: CARILLON_CLUSTER_FOUNDERS
   valueFrom:
     configMapKeyRef: {name: {{ include "carillon.fullname" . }}, key: cluster.founders}
+{{- with include "carillon.decommissionSeconds" . }}
+- name: CARILLON_CLUSTER_KUBERNETES_NAMESPACE
+  value: {{ $.Release.Namespace | quote }}
+- name: CARILLON_CLUSTER_KUBERNETES_STATEFULSET
+  value: {{ include "carillon.fullname" $ | quote }}
+- name: CARILLON_CLUSTER_KUBERNETES_DECOMMISSIONTIMEOUT
+  value: {{ . }}s
+{{- end }}
+{{- with (.Values.config.admin).bind }}
+- name: CARILLONCTL_ADDRESS
+  value: {{ regexReplaceAll "^(0\\.0\\.0\\.0|\\[::\\]):" (toString .) "127.0.0.1:" | quote }}
+{{- end }}
+{{- with include "carillon.adminCertificate" . }}
+- name: CARILLONCTL_SERVER_CERTIFICATE
+  value: {{ . | quote }}
+{{- end }}
 {{- with .Values.cluster.zoneLabel }}
 - name: CARILLON_CLUSTER_ZONE
   valueFrom:
@@ -29,6 +45,25 @@
 {{- with .Values.extraEnv }}
 {{ toYaml . }}
 {{- end }}
+{{- end }}
+
+{{/* How long a surplus pod may take to decommission its node; empty if it does not. */}}
+{{- define "carillon.decommissionSeconds" -}}
+{{- if ne (toString (.Values.decommission).enabled) "false" -}}
+{{- (.Values.decommission).timeoutSeconds | default 300 | int -}}
+{{- end -}}
+{{- end }}
+
+{{/* True if nodes call the Kubernetes API. */}}
+{{- define "carillon.callsKubernetes" -}}
+{{- if or (include "carillon.decommissionSeconds" .) (eq .Values.cluster.discovery "kubernetes") -}}
+true
+{{- end -}}
+{{- end }}
+
+{{/* The memory limits among javaOptions. */}}
+{{- define "carillon.javaSizes" -}}
+{{- regexFindAll "-(Xmx|XX:Max(RAM|Heap|Direct))\\S+" (.Values.javaOptions | default "") -1 | join " " -}}
 {{- end }}
 
 {{/* What the pod may do; the values win, and null takes a line away. */}}
@@ -74,12 +109,20 @@ true
 {{- end -}}
 {{- end }}
 
+{{- define "carillon.dataClaim" -}}
+accessModes: {{- toYaml .Values.persistence.accessModes | nindent 2 }}
+{{- with .Values.persistence.storageClassName }}
+storageClassName: {{ . | quote }}
+{{- end }}
+resources:
+  requests:
+    storage: {{ .Values.persistence.size }}
+{{- end }}
+
 {{/* What is in /etc/carillon. */}}
 {{- define "carillon.files" -}}
-- configMap:
-    name: {{ include "carillon.fullname" . }}
-    items:
-      - {key: carillon.yaml, path: carillon.yaml}
+- secret: {name: {{ include "carillon.configSecret" . }}, optional: true}
+- secret: {name: {{ include "carillon.configSecret" . }}-kept, optional: true}
 {{- if include "carillon.usesTls" . }}
 - secret:
     name: {{ include "carillon.tlsSecret" . | quote }}
@@ -111,6 +154,9 @@ true
     items:
       - {key: tls.crt, path: nodes/tls.crt}
       - {key: tls.key, path: nodes/tls.key}
+- secret:
+    name: {{ include "carillon.nodeCaSecret" $ | quote }}
+    items:
       - {key: ca.crt, path: nodes/ca.crt}
 {{- end }}
 {{- end }}

@@ -52,7 +52,7 @@ and its network policy have to know them:
 
 {{/* The ports of the admin API and of the console by their names; without those that only the pod itself gets to. */}}
 {{- define "carillon.adminPorts" -}}
-{{- $admin := .Values.config.admin | default dict -}}
+{{- $admin := (include "carillon.config" . | fromYaml).admin | default dict -}}
 {{- range $name, $part := dict "admin" $admin "console" ($admin.http | default dict) -}}
 {{- if and $part.bind (ne (toString $admin.enabled) "false") (ne (toString $part.enabled) "false") -}}
 {{- with include "carillon.reachablePort" $part.bind }}

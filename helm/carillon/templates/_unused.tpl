@@ -15,6 +15,9 @@
 - networkPolicy.adminFrom: only the pod itself reaches the admin API; set config.admin.bind or config.admin.http.bind
 {{- end }}
 {{- end }}
+{{- if and (.Values.backup).claimName (not .Values.backup.enabled) }}
+- backup: it is not enabled
+{{- end }}
 {{- if and .Values.serviceAccount.name .Values.serviceAccount.annotations }}
 - serviceAccount.annotations: {{ .Values.serviceAccount.name }} is not created by this chart
 {{- end }}

@@ -4,6 +4,7 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ include "carillon.fullname" . }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
@@ -16,6 +17,7 @@ apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
   name: {{ include "carillon.fullname" . }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" . | nindent 4 }}
 spec:
   scaleTargetRef:
@@ -37,7 +39,7 @@ spec:
       stabilizationWindowSeconds: 600
       policies:
         - {type: Pods, value: 1, periodSeconds: 900}
-    # A node that is taken away takes its copies of the data with it. Only a person can let it give them up.
+    # Removing a node moves its data and disconnects its clients, which a dip in CPU usage does not justify.
     scaleDown:
       selectPolicy: Disabled
 {{- end }}

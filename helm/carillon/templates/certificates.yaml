@@ -5,6 +5,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ $name }}-tls
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" . | nindent 4 }}
 spec:
   secretName: {{ include "carillon.tlsSecret" . }}
@@ -19,6 +20,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ $name }}-node-tls
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" . | nindent 4 }}
 spec:
   secretName: {{ include "carillon.nodeTlsSecret" . }}
@@ -28,17 +30,20 @@ spec:
   usages: [digital signature, server auth, client auth]
   dnsNames: ["*.{{ $name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.cluster.domain }}"]
 {{- end }}
-{{- with include "carillon.generatedNodeTls" . }}
+{{- $generated := include "carillon.generatedSecret" . }}
+{{- /* After a change of source, it stays until no pod mounts it. */}}
+{{- if append (include "carillon.live.sources" (list . "nodes/tls.crt") | fromJsonArray) (include "carillon.nodeTlsSecret" .) | has $generated }}
 ---
 # Made once: an upgrade finds it and keeps it. Nobody has the authority's key, so no other node can be signed.
 apiVersion: v1
 kind: Secret
 metadata:
-  name: {{ . }}
+  name: {{ $generated }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" $ | nindent 4 }}
 type: kubernetes.io/tls
 data:
-  {{- with include "carillon.nodeTlsMade" $ }}
+  {{- with include "carillon.live.secret" (list . $generated) }}
   {{- . | nindent 2 }}
   {{- else }}
   {{- $days := 36500 }}

@@ -5,6 +5,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ $name }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labelsWith" (list $ .labels) | nindent 4 }}
 spec:
   # Nodes that are not ready are seen, too.
@@ -25,14 +26,21 @@ spec:
 {{- with .Values.metrics.prometheusRule }}
 {{- if .enabled }}
 {{- range $path, $_ := $.Files.Glob "rules/*.yaml" }}
+{{- $rules := $.Files.Get $path }}
+{{- if eq $path "rules/backup.yaml" }}
+{{- $rules = include "carillon.backupRules" $ }}
+{{- end }}
+{{- if $rules }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ $name }}-{{ base $path | trimSuffix ".yaml" }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labelsWith" (list $ $.Values.metrics.prometheusRule.labels) | nindent 4 }}
 spec:
-  {{- $.Files.Get $path | nindent 2 }}
+  {{- $rules | nindent 2 }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -44,6 +52,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-dashboard-{{ base $path | trimSuffix ".json" }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labelsWith" (list $ $.Values.metrics.dashboards.labels) | nindent 4 }}
   {{- with $.Values.metrics.dashboards.annotations }}
   annotations: {{- toYaml . | nindent 4 }}
@@ -53,4 +62,14 @@ data:
     {{- $.Files.Get $path | nindent 4 }}
 {{- end }}
 {{- end }}
+{{- end }}
+{{- /* Where the release's job label is known, the alert also fires if no backup has ever succeeded. */}}
+{{- define "carillon.backupRules" -}}
+{{- if (.Values.backup).enabled -}}
+{{- $rules := .Files.Get "rules/backup.yaml" | replace "26 * 3600" (printf "%d * 3600" (.Values.backup.staleAfterHours | default 26 | int)) -}}
+{{- if .Values.metrics.serviceMonitor.enabled -}}
+{{- $rules = replace "_seconds > 0" (printf "_seconds{job=\"%s/%s\"}" .Release.Namespace (include "carillon.fullname" .)) $rules -}}
+{{- end -}}
+{{- $rules -}}
+{{- end -}}
 {{- end }}

@@ -3,6 +3,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ include "carillon.fullname" . }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" . | nindent 4 }}
 spec:
   podSelector:
@@ -29,16 +30,27 @@ spec:
       {{- with .Values.networkPolicy.clientsFrom }}
       from:
         {{- toYaml . | nindent 8 }}
-        {{- include "carillon.testPod" $ | nindent 8 }}
+        {{- include "carillon.task.peer" (list $ "test") | nindent 8 }}
       {{- end }}
     - ports:
         - port: http
       {{- with .Values.networkPolicy.metricsFrom }}
       from:
         {{- toYaml . | nindent 8 }}
-        {{- include "carillon.testPod" $ | nindent 8 }}
+        {{- include "carillon.task.peer" (list $ "test") | nindent 8 }}
       {{- end }}
-    {{- with include "carillon.adminPorts" . | fromYaml }}
+    {{- $admin := include "carillon.adminPorts" . | fromYaml }}
+    {{- if (.Values.backup).enabled }}
+    - ports:
+        - port: admin
+        - port: http
+      from: {{- include "carillon.task.peer" (list . "backup") | nindent 8 }}
+    {{- /* A port that was opened only for the backup is not open to everyone by default. */}}
+    {{- if not (or (.Values.config.admin).bind .Values.networkPolicy.adminFrom) }}
+    {{- $admin = omit $admin "admin" }}
+    {{- end }}
+    {{- end }}
+    {{- with $admin }}
     - ports:
         {{- range $name, $_ := . }}
         - port: {{ $name }}
@@ -48,10 +60,7 @@ spec:
       {{- end }}
     {{- end }}
 {{- end }}
-{{- define "carillon.testPod" -}}
-# helm test
+{{- define "carillon.task.peer" -}}
 - podSelector:
-    matchLabels:
-      app.kubernetes.io/name: {{ .Chart.Name }}-test
-      app.kubernetes.io/instance: {{ .Release.Name | quote }}
+    matchLabels: {{- include "carillon.task.selector" . | nindent 6 }}
 {{- end }}

@@ -16,6 +16,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}
+  namespace: {{ $.Release.Namespace | quote }}
   {{- include "carillon.service.metadata" . }}
 spec:
   {{- include "carillon.service.reach" . }}
@@ -29,6 +30,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-udp
+  namespace: {{ $.Release.Namespace | quote }}
   {{- include "carillon.service.metadata" . }}
 spec:
   {{- include "carillon.service.reach" . }}
@@ -44,6 +46,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-internal
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" . | nindent 4 }}
 spec:
   {{- include "carillon.service.families" . }}
@@ -56,6 +59,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "carillon.fullname" . }}-nodes
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labelsWith" (list . (dict "app.kubernetes.io/component" "nodes")) | nindent 4 }}
 spec:
   clusterIP: None

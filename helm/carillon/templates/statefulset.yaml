@@ -3,22 +3,25 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" . | nindent 4 }}
 spec:
-  replicas: {{ include "carillon.replicas" . }}
+  replicas: {{ if (.Values.restore).file }}0{{ else }}{{ include "carillon.replicas" . }}{{ end }}
   serviceName: {{ $name }}-nodes
   # All at once: none is ready before a majority is there, and all of them found the cluster.
   podManagementPolicy: Parallel
   # An update goes on to the next node when the last one is ready, which is when its copies are in sync.
   minReadySeconds: {{ .Values.minReadySeconds }}
-  {{- with .Values.updateStrategy }}
   updateStrategy:
-    {{- toYaml . | nindent 4 }}
-    {{- if eq (toString .type) "OnDelete" }}
-    # Takes away what Kubernetes has filled in for a rolling update, which it would refuse now.
+    {{- if eq (toString (.Values.updateStrategy).type) "OnDelete" }}
+    type: OnDelete
+    # Removes what Kubernetes has defaulted for a rolling update, which it would now reject.
     rollingUpdate: null
+    {{- else }}
+    type: RollingUpdate
+    # Spelled out, because a server-side apply of OnDelete removes only fields that Helm owns.
+    rollingUpdate: {{- merge (deepCopy ((.Values.updateStrategy).rollingUpdate | default dict)) (dict "partition" 0) | toYaml | nindent 6 }}
     {{- end }}
-  {{- end }}
   {{- if include "carillon.persistent" . }}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: {{ .Values.persistence.whenDeleted }}
@@ -29,15 +32,12 @@ spec:
   template:
     metadata:
       labels: {{- include "carillon.podLabels" . | nindent 8 }}
-      annotations:
-        # Nodes read their configuration when they start.
-        checksum/config: {{ include "carillon.config" . | sha256sum }}
-        {{- with .Values.podAnnotations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+      {{- with .Values.podAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
       serviceAccountName: {{ include "carillon.serviceAccount" . }}
-      automountServiceAccountToken: {{ eq .Values.cluster.discovery "kubernetes" }}
+      automountServiceAccountToken: {{ include "carillon.callsKubernetes" . | default false }}
       enableServiceLinks: false
       {{- with include "carillon.pullSecrets" . }}
       {{- . | nindent 6 }}
@@ -46,7 +46,7 @@ spec:
       priorityClassName: {{ . | quote }}
       {{- end }}
       # Longer than the node takes to stop, or its clients and shards would be dropped.
-      terminationGracePeriodSeconds: {{ add .Values.preStopSeconds .Values.shutdownTimeoutSeconds 5 }}
+      terminationGracePeriodSeconds: {{ add .Values.preStopSeconds (include "carillon.decommissionSeconds" .) .Values.shutdownTimeoutSeconds 5 }}
       securityContext: {{- include "carillon.podSecurity" . | nindent 8 }}
       {{- include "carillon.placement" . | trim | nindent 6 }}
       {{- with include "carillon.initContainers" . }}
@@ -117,19 +117,14 @@ spec:
         {{- end }}
   {{- if include "carillon.persistent" . }}
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
         # Without commonLabels: no upgrade may change this template.
         labels: {{- include "carillon.selector" . | nindent 10 }}
         {{- with .Values.persistence.annotations }}
         annotations: {{- toYaml . | nindent 10 }}
         {{- end }}
-      spec:
-        accessModes: {{- toYaml .Values.persistence.accessModes | nindent 10 }}
-        {{- with .Values.persistence.storageClassName }}
-        storageClassName: {{ . | quote }}
-        {{- end }}
-        resources:
-          requests:
-            storage: {{ .Values.persistence.size }}
+      spec: {{- include "carillon.dataClaim" . | nindent 8 }}
   {{- end }}

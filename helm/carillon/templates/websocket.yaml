@@ -7,6 +7,7 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: {{ include "carillon.fullname" $ }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" $ | nindent 4 }}
   {{- with .annotations }}
   annotations: {{- toYaml . | nindent 4 }}
@@ -45,6 +46,7 @@ apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
   name: {{ include "carillon.fullname" $ }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" $ | nindent 4 }}
   {{- with .annotations }}
   annotations: {{- toYaml . | nindent 4 }}

@@ -1,47 +1,35 @@
-# helm test: all nodes are ready, and a message passes through the service.
+{{- $name := include "carillon.fullname" . -}}
+# helm test: all nodes are ready, all shards have quorum, and a message passes through the Service.
 apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ include "carillon.fullname" . }}-test
-  labels:
-    app.kubernetes.io/name: {{ .Chart.Name }}-test
-    app.kubernetes.io/instance: {{ .Release.Name | quote }}
-    {{- with .Values.commonLabels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+  name: {{ $name }}-test
+  namespace: {{ $.Release.Namespace | quote }}
+  labels: {{- include "carillon.task.labels" (list . "test") | nindent 4 }}
   annotations:
     helm.sh/hook: test
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    # Not hook-succeeded: Helm 3 would delete the pod before --logs reads it.
+    helm.sh/hook-delete-policy: before-hook-creation
 spec:
-  restartPolicy: Never
-  automountServiceAccountToken: false
-  enableServiceLinks: false
-  {{- with .Values.nodeSelector }}
-  nodeSelector: {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with .Values.tolerations }}
-  tolerations: {{- toYaml . | nindent 4 }}
-  {{- end }}
-  {{- with include "carillon.pullSecrets" . }}
-  {{- . | nindent 2 }}
-  {{- end }}
-  securityContext: {{- include "carillon.podSecurity" . | nindent 4 }}
+  {{- include "carillon.task.pod" . | nindent 2 }}
   containers:
     - name: test
-      image: {{ include "carillon.image" . | quote }}
-      imagePullPolicy: {{ .Values.image.pullPolicy }}
-      securityContext: {{- include "carillon.containerSecurity" . | nindent 8 }}
+      {{- include "carillon.task.container" . | nindent 6 }}
       command:
         - bash
-        - -euc
+        - -uc
         - |
+          status=0
           for node in {{ include "carillon.nodes" . | replace "," "" }}; do
-              echo -n "$node: "
-              health /health/ready "$node.{{ include "carillon.fullname" . }}-nodes"
+              for check in ready cluster; do
+                  echo -n "$node $check: "
+                  timeout 20 health /health/$check "$node.{{ $name }}-nodes" 2>&1 || status=1
+              done
           done
           {{- if .Values.listeners.mqtt.enabled }}
-          hello {{ include "carillon.internalService" . }} {{ .Values.listeners.mqtt.port }}
+          hello {{ include "carillon.internalService" . }} {{ .Values.listeners.mqtt.port }} || status=1
           {{- end }}
+          exit $status
       resources:
         requests: {cpu: 10m, memory: 16Mi}
         limits: {memory: 64Mi}

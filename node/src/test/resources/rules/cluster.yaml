@@ -52,6 +52,22 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="CarillonShardWithoutLeader", alertstate="firing", job="c", shard="0", severity="critical"}', value: 1}
 
+  - name: shards lose quorum briefly, then lastingly
+    interval: 1m
+    input_series:
+      - series: carillon_cluster_shards_without_quorum{job="c", node="a"}
+        values: 0 0 5 0 0 5x5
+      - series: carillon_cluster_shards_without_quorum{job="c", node="b"}
+        values: 0 0 5 0 0 4x5
+    promql_expr_test:
+      - eval_time: 2m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 8m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonShardsWithoutQuorum", alertstate="firing", job="c", severity="critical"}', value: 1}
+
   - name: what is behind
     interval: 1m
     input_series:

@@ -1,14 +1,18 @@
 package io.carillon.deploy;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonDeserializer;
 import com.google.gson.JsonObject;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.InstallCommand;
 import com.marcnuri.helm.TemplateCommand;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.JSON;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
@@ -25,6 +29,25 @@ record Chart(List<JsonObject> objects) {
     static final String NAMESPACE = "iot";
     private static final String KUBERNETES = "1.35.0";
 
+    static {
+        // The client decodes the data of Secrets with Okio, which is not on the class path.
+        JsonDeserializer<byte[]> base64 =
+                (json, _, _) -> Base64.getDecoder().decode(json.getAsString());
+        JSON.setGson(
+                JSON.getGson().newBuilder().registerTypeAdapter(byte[].class, base64).create());
+    }
+
+    /** Copies the chart's files, for a test that replaces one. */
+    static void copyTo(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(FOLDER)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = directory.resolve(FOLDER.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy);
+            }
+        }
+    }
+
     /**
      * Renders it.
      *
@@ -33,6 +56,11 @@ record Chart(List<JsonObject> objects) {
      */
     static Chart render(Path... values) {
         return renderFrom(FOLDER, values);
+    }
+
+    /** Renders it with values in YAML, which are written to the directory. */
+    static Chart render(Path directory, String values) throws IOException {
+        return render(Files.writeString(directory.resolve("values.yaml"), values));
     }
 
     /** Renders it with one of the examples in its folder {@code ci}. */
@@ -49,8 +77,12 @@ record Chart(List<JsonObject> objects) {
                         .withNamespace(NAMESPACE)
                         .withKubeVersion(KUBERNETES);
         Stream.of(values).forEach(command::withValuesFile);
+        return parse(command.call());
+    }
+
+    static Chart parse(String manifest) {
         List<JsonObject> objects = new ArrayList<>();
-        for (Object document : yaml(command.call())) {
+        for (Object document : yaml(manifest)) {
             if (document != null) {
                 objects.add(new Gson().toJsonTree(document).getAsJsonObject());
             }

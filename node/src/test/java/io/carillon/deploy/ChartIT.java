@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintCommand;
 import com.marcnuri.helm.LintResult;
@@ -58,6 +59,15 @@ final class ChartIT {
 
         assertTrue(chart.objects().size() > 4, chart.objects().toString());
         chart.objects().forEach(Kinds::check);
+        for (JsonObject object : chart.objects()) {
+            assertEquals(
+                    new JsonPrimitive(Chart.NAMESPACE),
+                    object.getAsJsonObject("metadata").get("namespace"),
+                    identity(object));
+        }
+        for (var claim : chart.only(V1StatefulSet.class).getSpec().getVolumeClaimTemplates()) {
+            assertEquals("v1 PersistentVolumeClaim", claim.getApiVersion() + " " + claim.getKind());
+        }
         assertEquals(
                 chart.objects().size(),
                 chart.objects().stream().map(ChartIT::identity).distinct().count());
@@ -115,13 +125,7 @@ final class ChartIT {
     @MethodSource("examples")
     void takesTheDefaultsOfTheReleasedChart(List<Path> values) throws IOException {
         Path chart = Files.createDirectory(folder.resolve("chart"));
-        try (Stream<Path> files = Files.walk(Chart.FOLDER)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = chart.resolve(Chart.FOLDER.relativize(file));
-                Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
-            }
-        }
+        Chart.copyTo(chart);
         var expected = Chart.render(values.toArray(Path[]::new)).objects();
         for (Release release : Release.values()) {
             String defaults = "helm-values-" + release.commit() + ".yaml";
@@ -245,6 +249,13 @@ final class ChartIT {
                     updateStrategy: {rollingUpdate: {maxUnavailable: 2}} | would break the quorum of 3 replicas (cluster.replicas): set 1 at most
                     livenessProbe: {periodSecond: 1} | additional properties 'periodSecond' not allowed
                     sidecars: [{name: proxy}] | missing property 'image'
+                    nodeTls: {caSecretName: bundle} | nodeTls.caSecretName needs a node certificate
+                    backup: {enabled: true} | backup needs claimName and tokenSecretName
+                    backup: {schedule: daily} | /backup/schedule': 'daily' does not match pattern
+                    backup: {enabled: true, claimName: c, tokenSecretName: t} | backup would send its token and all data in plaintext
+                    {backup: {enabled: true, claimName: c, tokenSecretName: t}, config: {admin: {bind: "127.0.0.1:1"}}} | backup can't reach the admin API
+                    {backup: {enabled: true, claimName: c, tokenSecretName: t}, config: {admin: {tls: {certificate: /a.crt}}}} | no volume provides /a.crt
+                    restore: {file: monday.zip} | restore.file needs restore.claimName
                     """)
     void mistakesAreNamed(String values, String message) throws IOException {
         Path file = file(values);

@@ -4,13 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import com.marcnuri.helm.DryRun;
+import com.marcnuri.helm.Helm;
+import com.marcnuri.helm.UpgradeCommand;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.kubernetes.client.openapi.JSON;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,10 +33,18 @@ import java.util.zip.GZIPOutputStream;
 final class EmptyKubernetes implements AutoCloseable {
     private static final Map<String, List<String>> KINDS =
             Map.of(
-                    "v1", List.of("Secret", "Service", "ConfigMap", "ServiceAccount", "Pod"),
-                    "apps/v1", List.of("StatefulSet"),
-                    "policy/v1", List.of("PodDisruptionBudget"),
-                    "networking.k8s.io/v1", List.of("NetworkPolicy"));
+                    "v1",
+                    List.of("Secret", "Service", "ConfigMap", "ServiceAccount", "Pod"),
+                    "apps/v1",
+                    List.of("StatefulSet"),
+                    "batch/v1",
+                    List.of("Job"),
+                    "rbac.authorization.k8s.io/v1",
+                    List.of("Role", "RoleBinding"),
+                    "policy/v1",
+                    List.of("PodDisruptionBudget"),
+                    "networking.k8s.io/v1",
+                    List.of("NetworkPolicy"));
 
     private static final String SECRETS = "/api/v1/namespaces/" + Chart.NAMESPACE + "/secrets";
 
@@ -123,23 +140,52 @@ final class EmptyKubernetes implements AutoCloseable {
         answers.put(SECRETS + "/" + name, secret(name, labels, data));
     }
 
-    /** The chart's StatefulSet is there, with three nodes and a claim for each. */
-    void hasNodesWithVolumes() {
+    /** A release runs this rendering: its StatefulSet, its ConfigMap, and ready pods. */
+    void runs(Chart chart) throws IOException {
+        hasRelease();
+        V1StatefulSetSpec nodes = chart.only(V1StatefulSet.class).getSpec();
+        has("apps/v1", "StatefulSet", "carillon", "spec: " + JSON.serialize(nodes));
+        has(
+                "v1",
+                "ConfigMap",
+                "carillon",
+                "data: " + JSON.serialize(chart.only(V1ConfigMap.class).getData()));
+        String pod =
+                "status: {conditions: [{type: Ready, status: 'True'}]}\nspec: "
+                        + JSON.serialize(nodes.getTemplate().getSpec());
+        for (int i = 0; i < nodes.getReplicas(); i++) {
+            has("v1", "Pod", "carillon-" + i, pod);
+        }
+    }
+
+    /** Adds or replaces an object of the release, with its fields in YAML. */
+    void has(String version, String kind, String name, String fields) {
+        Map<Object, Object> object =
+                new HashMap<>((Map<?, ?>) Chart.yaml(fields).iterator().next());
+        object.put("apiVersion", version);
+        object.put("kind", kind);
+        object.putIfAbsent(
+                "metadata", metadata(name, Map.of("app.kubernetes.io/managed-by", "Helm")));
         answers.put(
-                "/apis/apps/v1/namespaces/" + Chart.NAMESPACE + "/statefulsets/carillon",
-                Map.of(
-                        "kind",
-                        "StatefulSet",
-                        "apiVersion",
-                        "apps/v1",
-                        "metadata",
-                        metadata("carillon", Map.of("app.kubernetes.io/managed-by", "Helm")),
-                        "spec",
-                        Map.of(
-                                "replicas",
-                                3,
-                                "volumeClaimTemplates",
-                                List.of(Map.of("metadata", Map.of("name", "data"))))));
+                "/%s/%s/namespaces/%s/%ss/%s"
+                        .formatted(
+                                version.contains("/") ? "apis" : "api",
+                                version,
+                                Chart.NAMESPACE,
+                                kind.toLowerCase(Locale.ROOT),
+                                name),
+                object);
+    }
+
+    /** A dry run of an upgrade. */
+    UpgradeCommand upgrade(Path chart) {
+        return new Helm(chart)
+                .upgrade()
+                .withName("carillon")
+                .withNamespace(Chart.NAMESPACE)
+                .withKubeConfigContents(kubeConfig())
+                .disableOpenApiValidation()
+                .withDryRunOption(DryRun.SERVER);
     }
 
     private static Object secret(

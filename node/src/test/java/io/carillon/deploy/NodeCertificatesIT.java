@@ -85,15 +85,7 @@ final class NodeCertificatesIT {
     }
 
     private String upgrade() {
-        return new Helm(Chart.FOLDER)
-                .upgrade()
-                .withName("carillon")
-                .withNamespace(Chart.NAMESPACE)
-                .withKubeConfigContents(kubernetes.kubeConfig())
-                .disableOpenApiValidation()
-                .withDryRunOption(DryRun.SERVER)
-                .call()
-                .getOutput();
+        return kubernetes.upgrade(Chart.FOLDER).call().getOutput();
     }
 
     /** As the nodes' links do. */
@@ -102,7 +94,12 @@ final class NodeCertificatesIT {
         Path values = Files.writeString(folder.resolve("v.yaml"), "nodeTls: {generate: always}");
         JsonObject files =
                 Chart.render(values).objects().stream()
-                        .filter(each -> each.get("kind").getAsString().equals("Secret"))
+                        .filter(
+                                each ->
+                                        each.getAsJsonObject("metadata")
+                                                .get("name")
+                                                .getAsString()
+                                                .equals(SECRET))
                         .findFirst()
                         .orElseThrow()
                         .getAsJsonObject("data");

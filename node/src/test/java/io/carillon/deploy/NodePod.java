@@ -1,5 +1,7 @@
 package io.carillon.deploy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.ConfigException;
 import io.carillon.config.ConfigReader;
@@ -10,6 +12,8 @@ import io.kubernetes.client.openapi.models.V1EnvVar;
 import io.kubernetes.client.openapi.models.V1KeyToPath;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1ProjectedVolumeSource;
+import io.kubernetes.client.openapi.models.V1Secret;
+import io.kubernetes.client.openapi.models.V1SecretProjection;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1VolumeProjection;
 import java.io.IOException;
@@ -59,16 +63,19 @@ record NodePod(Chart chart, V1PodSpec spec) {
      */
     CarillonConfig config(Path folder) throws ConfigException, IOException {
         for (V1VolumeProjection source : files().getSources()) {
-            boolean open = source.getConfigMap() != null;
-            for (V1KeyToPath item :
-                    open ? source.getConfigMap().getItems() : source.getSecret().getItems()) {
+            V1SecretProjection secret = source.getSecret();
+            for (V1KeyToPath item : secret.getItems()) {
                 Path file = folder.resolve(item.getPath());
                 Files.createDirectories(file.getParent());
-                String text =
-                        open
-                                ? configMap(source.getConfigMap().getName()).get(item.getKey())
-                                : "secret";
-                Files.writeString(file, text.replace(CONFIG, folder.toString()));
+                Files.writeString(file, "secret");
+            }
+            // The Helm library does not render hooks, and so not the kept copy.
+            if (secret.getItems().isEmpty() && !secret.getName().endsWith("-kept")) {
+                for (var file : chart.get(V1Secret.class, secret.getName()).getData().entrySet()) {
+                    String text = new String(file.getValue(), UTF_8);
+                    Files.writeString(
+                            folder.resolve(file.getKey()), text.replace(CONFIG, folder.toString()));
+                }
             }
         }
         return new ConfigReader(environment(), "host")
@@ -76,7 +83,7 @@ record NodePod(Chart chart, V1PodSpec spec) {
                 .config();
     }
 
-    private Map<String, String> environment() {
+    Map<String, String> environment() {
         Map<String, String> environment = new LinkedHashMap<>();
         for (V1EnvVar variable : container().getEnv()) {
             String value = value(variable);

@@ -7,19 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
-import com.marcnuri.helm.DryRun;
-import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.UpgradeCommand;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1PodSecurityContext;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1PolicyRule;
 import io.kubernetes.client.openapi.models.V1Probe;
+import io.kubernetes.client.openapi.models.V1Role;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetSpec;
 import io.kubernetes.client.openapi.models.V1TopologySpreadConstraint;
 import io.kubernetes.client.openapi.models.V1Volume;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -118,16 +117,8 @@ final class PodValuesIT {
     @Test
     void noUpgradeChangesPersistence() throws IOException {
         try (EmptyKubernetes kubernetes = new EmptyKubernetes()) {
-            kubernetes.hasRelease();
-            kubernetes.hasNodesWithVolumes();
-            UpgradeCommand upgrade =
-                    new Helm(Chart.FOLDER)
-                            .upgrade()
-                            .withName("carillon")
-                            .withNamespace(Chart.NAMESPACE)
-                            .withKubeConfigContents(kubernetes.kubeConfig())
-                            .disableOpenApiValidation()
-                            .withDryRunOption(DryRun.SERVER);
+            kubernetes.runs(Chart.render());
+            UpgradeCommand upgrade = kubernetes.upgrade(Chart.FOLDER);
             assertTrue(upgrade.call().getOutput().contains("3 nodes"));
 
             upgrade.set("persistence.enabled", false);
@@ -196,6 +187,47 @@ final class PodValuesIT {
         assertEquals("OnDelete", stateful(OPEN_SHIFT).getUpdateStrategy().getType());
     }
 
+    /** Otherwise a server-side apply could not switch to OnDelete. */
+    @Test
+    void helmOwnsThePartition() {
+        assertEquals(
+                0, stateful(Chart.render()).getUpdateStrategy().getRollingUpdate().getPartition());
+    }
+
+    @Test
+    void decommissioningGetsTimeAndOnePermission() throws IOException {
+        Chart chart = render("decommission: {timeoutSeconds: 1000}");
+
+        assertEquals(1070, NodePod.of(chart).spec().getTerminationGracePeriodSeconds());
+        assertTrue(NodePod.of(chart).spec().getAutomountServiceAccountToken());
+        assertEquals(
+                List.of(
+                        new V1PolicyRule()
+                                .addApiGroupsItem("apps")
+                                .addResourcesItem("statefulsets/scale")
+                                .addResourceNamesItem("carillon")
+                                .addVerbsItem("get")),
+                chart.only(V1Role.class).getRules());
+    }
+
+    @Test
+    void withoutDecommissioningPodsHaveNoApiAccess() throws IOException {
+        Chart chart = render("decommission: {enabled: false}");
+
+        assertEquals(70, NodePod.of(chart).spec().getTerminationGracePeriodSeconds());
+        assertFalse(NodePod.of(chart).spec().getAutomountServiceAccountToken());
+        assertEquals(List.of(), chart.all(V1Role.class));
+    }
+
+    @Test
+    void carillonctlFindsTheAdminApiAndItsCertificate() {
+        Map<String, String> environment = NodePod.of(Chart.example("gateway")).environment();
+
+        assertEquals("127.0.0.1:9883", environment.get("CARILLONCTL_ADDRESS"));
+        assertEquals(
+                "/etc/carillon/tls/tls.crt", environment.get("CARILLONCTL_SERVER_CERTIFICATE"));
+    }
+
     @Test
     void namesStayText() throws IOException {
         Chart chart = render("{priorityClassName: '1e3', persistence: {storageClassName: 'null'}}");
@@ -215,7 +247,7 @@ final class PodValuesIT {
     }
 
     private Chart render(String values) throws IOException {
-        Chart chart = Chart.render(Files.writeString(folder.resolve("values.yaml"), values));
+        Chart chart = Chart.render(folder, values);
         chart.objects().forEach(Kinds::check);
         return chart;
     }

@@ -1,0 +1,70 @@
+{{- define "carillon.generatedSecret" -}}
+{{ include "carillon.fullname" . }}-node-tls-generated
+{{- end }}
+
+{{/* The Secret with the nodes' certificate and key; empty without one. */}}
+{{- define "carillon.nodeTlsSecret" -}}
+{{- if .Values.nodeTls.secretName -}}
+{{ .Values.nodeTls.secretName }}
+{{- else if .Values.nodeTls.certManager.enabled -}}
+{{ include "carillon.fullname" . }}-node-tls
+{{- else if include "carillon.generatesNodeTls" . -}}
+{{ include "carillon.generatedSecret" . }}
+{{- end -}}
+{{- end }}
+
+{{/* The Secret with the CAs that nodes trust. */}}
+{{- define "carillon.nodeCaSecret" -}}
+{{- .Values.nodeTls.caSecretName | default (include "carillon.nodeTlsSecret" .) -}}
+{{- end }}
+
+{{/*
+True if nodes without another certificate get a generated one. A release that has TLS keeps it, and one without stays
+without, because the two kinds of node can't communicate. An offline rendering would generate a new CA each time.
+*/}}
+{{- define "carillon.generatesNodeTls" -}}
+{{- $generate := .Values.nodeTls.generate | default "new" -}}
+{{- if not (or (eq $generate "never") (dig "cluster" "tls" "" .Values.config)) -}}
+{{- if or
+    (eq $generate "always")
+    (and .Release.IsInstall (include "carillon.seesCluster" .))
+    (include "carillon.live.secret" (list . (include "carillon.generatedSecret" .)))
+    (include "carillon.live.sources" (list . "nodes/tls.crt") | fromJsonArray) -}}
+true
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* A rollout stalls unless the new pods and each existing one trust each other. */}}
+{{- define "carillon.checks.nodeTrust" -}}
+{{- $generated := include "carillon.generatedSecret" . -}}
+{{- $secret := include "carillon.nodeTlsSecret" . -}}
+{{- $ca := include "carillon.nodeCaSecret" . -}}
+{{- range $pod, $files := include "carillon.live.files" . | fromJson -}}
+{{- $oldSecret := get $files "nodes/tls.crt" -}}
+{{- $oldCa := get $files "nodes/ca.crt" -}}
+{{- if and (eq $oldSecret $generated) (not (include "carillon.live.secret" (list $ $generated))) -}}
+{{- fail (printf "the Secret %s was deleted, but %s uses its certificate. Restore it first: see docs/kubernetes-operations.md#restoring-the-generated-secret" $generated $pod) -}}
+{{- end -}}
+{{- if and $secret $oldSecret (or (ne $secret $oldSecret) (ne $ca $oldCa)) -}}
+{{- /* A certificate that is not issued yet can only be trusted through a bundle. */ -}}
+{{- $unknown := and (not (include "carillon.live.secret" (list $ $secret))) (or (eq $secret $generated) (eq $oldCa $oldSecret)) -}}
+{{- if or $unknown (include "carillon.distrusts" (list $ $oldCa $secret)) (include "carillon.distrusts" (list $ $ca $oldSecret)) -}}
+{{- fail (printf "nodeTls: %s (certificate from %s, CAs from %s) and new pods (certificate from %s, CAs from %s) would not trust each other. Keep the previous nodeTls values, or roll out both CAs in nodeTls.caSecretName first: see docs/kubernetes-operations.md#rotating-the-ca" $pod $oldSecret $oldCa $secret $ca) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* True if two Secrets both have a ca.crt, and no CA in common: (list $ NAME NAME). */}}
+{{- define "carillon.distrusts" -}}
+{{- $bundles := list -}}
+{{- range rest . -}}
+{{- $pem := get (include "carillon.live.secret" (list (first $) .) | fromYaml) "ca.crt" | b64dec | nospace -}}
+{{- $bundles = append $bundles (regexFindAll "BEGINCERTIFICATE-----[^-]+" $pem -1 | uniq) -}}
+{{- end -}}
+{{- $all := concat (first $bundles) (last $bundles) -}}
+{{- if and (first $bundles) (last $bundles) (eq (len $all) (len (uniq $all))) -}}
+true
+{{- end -}}
+{{- end }}

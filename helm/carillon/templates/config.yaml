@@ -1,0 +1,40 @@
+{{- include "carillon.checks" . -}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "carillon.fullname" . }}
+  namespace: {{ $.Release.Namespace | quote }}
+  labels: {{- include "carillon.labels" . | nindent 4 }}
+data:
+  # Shared by all revisions, so that scaling restarts no node.
+  cluster.size: {{ include "carillon.replicas" . | quote }}
+  cluster.founders: {{ include "carillon.nodes" . | quote }}
+  {{- /* Only pods of earlier charts mount carillon.yaml from here. Offline, they can't be ruled out. */}}
+  {{- if not (include "carillon.seesCluster" .) }}
+  carillon.yaml: |
+    {{- include "carillon.config" . | nindent 4 }}
+  {{- else if include "carillon.live.sources" (list . "carillon.yaml") | fromJsonArray }}
+  carillon.yaml: {{ include "carillon.live.configMap" . | fromJson | dig "data" "carillon.yaml" (include "carillon.config" .) | toJson }}
+  {{- end }}
+{{- /*
+The next upgrade deletes the first Secret while pods may still need it. The second is a hook, which neither Helm nor
+Argo CD prunes, but which --no-hooks omits. Pods mount whichever exists. A single Secret with resource-policy: keep
+would break rollbacks with Helm 3.
+*/}}
+{{- range list "" "-kept" }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ include "carillon.configSecret" $ }}{{ . }}
+  namespace: {{ $.Release.Namespace | quote }}
+  labels: {{- include "carillon.labelsWith" (list $ (dict "app.kubernetes.io/component" "config")) | nindent 4 }}
+  {{- if . }}
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade,pre-rollback
+    helm.sh/hook-weight: "-1"
+    helm.sh/hook-delete-policy: before-hook-creation
+  {{- end }}
+immutable: true
+data: {{- include "carillon.configData" $ | nindent 2 }}
+{{- end }}
