@@ -1,4 +1,7 @@
-{{- if ne (toString (.Values.configCheck).enabled) "false" }}
+{{- $running := include "carillon.live.statefulSet" . | fromJson | dig "metadata" "annotations" "checksum/config" "" }}
+{{- /* Offline, every rendering looks like an installation. */}}
+{{- $installs := and .Release.IsInstall (include "carillon.seesCluster" .) }}
+{{- if and (ne (toString (.Values.configCheck).enabled) "false") (not $installs) (ne $running (include "carillon.check.inputs" .)) }}
 {{- $withFiles := include "carillon.check.seesFiles" . }}
 # Fails an upgrade before any pod is replaced. It can't rely on other objects of the release, which come later.
 apiVersion: batch/v1
@@ -8,7 +11,8 @@ metadata:
   namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.task.labels" (list . "config-check") | nindent 4 }}
   annotations:
-    helm.sh/hook: pre-upgrade
+    # A rejected revision stays in the history, where a rollback may pick it.
+    helm.sh/hook: pre-upgrade,pre-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-failed
 spec:
@@ -28,7 +32,7 @@ spec:
           envFrom: {{- include "carillon.check.optional" . | nindent 12 }}
           {{- end }}
           resources:
-            requests: {cpu: 10m, memory: 128Mi}
+            requests: {cpu: 100m, memory: 128Mi}
             {{- /* Memory settings are validated against the limit. */}}
             limits: {{- pick ((.Values.resources).limits | default dict) "cpu" "memory" | toYaml | nindent 14 }}
           volumeMounts:
@@ -46,6 +50,12 @@ spec:
         {{- with and $withFiles .Values.extraVolumes }}
         {{- include "carillon.check.optional" . | nindent 8 }}
         {{- end }}
+{{- end }}
+
+{{- /* A digest of what the check depends on. While it is unchanged, as in scaling, an upgrade does not wait for the Job. */}}
+{{- define "carillon.check.inputs" -}}
+{{- $values := list .Values.extraEnvFrom .Values.extraVolumes .Values.extraVolumeMounts .Values.resources | compact -}}
+{{- list (include "carillon.image" .) (include "carillon.files" .) (include "carillon.env" .) $values | toJson | sha256sum -}}
 {{- end }}
 
 {{- /* True if every file that a node would see must exist before the upgrade, and the hook can mount it. */}}

@@ -5,6 +5,8 @@ metadata:
   name: {{ $name }}
   namespace: {{ $.Release.Namespace | quote }}
   labels: {{- include "carillon.labels" . | nindent 4 }}
+  annotations:
+    checksum/config: {{ include "carillon.check.inputs" . | quote }}
 spec:
   replicas: {{ if (.Values.restore).file }}0{{ else }}{{ include "carillon.replicas" . }}{{ end }}
   serviceName: {{ $name }}-nodes

@@ -219,6 +219,17 @@ final class ChartUpgradeIT {
         assertFalse(hook.spec().toString().contains("cluster.size"), "the ConfigMap is still old");
     }
 
+    @Test
+    void scalingSkipsTheHookButANewImageDoesNot() throws IOException {
+        runs("{}");
+
+        assertEquals(List.of(), upgrade("replicaCount: 5").all(V1Job.class));
+        V1Job hook = upgrade("image: {tag: next}").only(V1Job.class);
+        assertEquals(
+                "pre-upgrade,pre-rollback",
+                hook.getMetadata().getAnnotations().get("helm.sh/hook"));
+    }
+
     private void runs(String values) throws IOException {
         kubernetes.runs(Chart.render(folder, values));
     }

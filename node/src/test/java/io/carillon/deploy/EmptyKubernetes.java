@@ -46,6 +46,13 @@ final class EmptyKubernetes implements AutoCloseable {
                     "networking.k8s.io/v1",
                     List.of("NetworkPolicy"));
 
+    private static final Map<String, String> OWNER =
+            Map.of(
+                    "meta.helm.sh/release-name",
+                    "carillon",
+                    "meta.helm.sh/release-namespace",
+                    Chart.NAMESPACE);
+
     private static final String SECRETS = "/api/v1/namespaces/" + Chart.NAMESPACE + "/secrets";
 
     private final Map<String, Object> answers = new ConcurrentHashMap<>();
@@ -143,8 +150,10 @@ final class EmptyKubernetes implements AutoCloseable {
     /** A release runs this rendering: its StatefulSet, its ConfigMap, and ready pods. */
     void runs(Chart chart) throws IOException {
         hasRelease();
-        V1StatefulSetSpec nodes = chart.only(V1StatefulSet.class).getSpec();
-        has("apps/v1", "StatefulSet", "carillon", "spec: " + JSON.serialize(nodes));
+        V1StatefulSet set = chart.only(V1StatefulSet.class);
+        set.getMetadata().getAnnotations().putAll(OWNER);
+        has("apps/v1", "StatefulSet", "carillon", JSON.serialize(set));
+        V1StatefulSetSpec nodes = set.getSpec();
         has(
                 "v1",
                 "ConfigMap",
@@ -203,18 +212,7 @@ final class EmptyKubernetes implements AutoCloseable {
 
     private static Object metadata(String name, Map<String, String> labels) {
         return Map.of(
-                "name",
-                name,
-                "namespace",
-                Chart.NAMESPACE,
-                "labels",
-                labels,
-                "annotations",
-                Map.of(
-                        "meta.helm.sh/release-name",
-                        "carillon",
-                        "meta.helm.sh/release-namespace",
-                        Chart.NAMESPACE));
+                "name", name, "namespace", Chart.NAMESPACE, "labels", labels, "annotations", OWNER);
     }
 
     /** How Helm finds it. */
