@@ -50,3 +50,34 @@ jobs:
             **/src/test/resources/**/*FuzzTestInputs
             benchmarks/target/soak.*
             benchmarks/target/campaign
+
+  helm:
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        helm: [v3.19.0, v4.2.0]
+    # The runner has Docker, kind and kubectl.
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v4
+        with: {fetch-depth: 0, persist-credentials: false}
+      - uses: azure/setup-helm@v4
+        with:
+          version: ${{ matrix.helm }}
+      - run: pipx run ruff check && pipx run mypy
+        working-directory: helm/e2e
+      - run: |
+          docker build -f docker/Dockerfile -t carillon:current .
+          git archive d6ec48ce | docker build -f docker/Dockerfile -t carillon:d6ec48ce -
+          kind create cluster --wait 5m
+          kind load docker-image carillon:current carillon:d6ec48ce
+          kubectl --context kind-kind patch storageclass standard -p '{"allowVolumeExpansion": true}'
+      - run: .ci/soak helm
+        env:
+          E2E_OPTIONS: --context kind-kind --image carillon --tag current
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: helm-${{ matrix.helm }}
+          path: helm/target/e2e/*/logs

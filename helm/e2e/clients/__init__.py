@@ -1,0 +1,1 @@
+"""MQTT clients that run in a pod and record what the broker acknowledged."""
