@@ -5,7 +5,7 @@ import { call, may, Problem, seesPayloads } from '../api.js';
 import { ask } from '../parts/dialog.js';
 import { decisions, explanation } from '../parts/explanation.js';
 import { address, ago, badge, bytes, count, duration, name } from '../parts/format.js';
-import { button, field, form } from '../parts/forms.js';
+import { button, choice, field, form, QOS } from '../parts/forms.js';
 import { facts, row, section, table } from '../parts/layout.js';
 import { Payloads } from '../parts/payload.js';
 import { html } from '../toolkit.js';
@@ -59,7 +59,7 @@ export function client(view) {
         ${known ? state(known.client) : ''} ${actions(view, clientId, known?.client)}
       </div>
       ${section('Explain', html`${explain}${answer ? explanation(answer) : ''}`)}
-      ${known?.client ? details(known.client, known.limits) : ''}
+      ${known?.client ? details(view, known.client, known.limits) : ''}
       ${queue ? section('Queue', waiting(queue, payloads, pageToken, turn)) : ''}
       ${section('Recent disconnects', decisions('Disconnects', known?.disconnects, 'No recent disconnects.'))}`,
   );
@@ -105,20 +105,37 @@ function actions(view, clientId, found) {
         return `Session deleted. Messages dropped: ${count(droppedMessages)}.`;
       },
     );
+  const subscribe = () =>
+    ask(
+      'Subscribe',
+      html`Subscribe ${name(clientId)}? Messages are queued while it is offline.`,
+      [field('Filter', 'filter', { required: true }), choice('QoS', 'qos', QOS, '1')],
+      async (get) => {
+        await call('ClientService/AddSubscription', { clientId, filter: get('filter'), qos: Number(get('qos')) });
+        return 'Subscription added.';
+      },
+    );
+  const persistent = !found || (found.session && !found.internal);
   return row(
     may('DiagnosisService/Trace') ? html`<a href=${address('trace', { client: clientId })}>Trace</a>` : '',
     found?.connection && view.button('Disconnect', 'ClientService/DisconnectClient', disconnect),
     found?.session && view.button('Purge queue', 'ClientService/PurgeQueue', purge),
     found?.session && !found.internal ? view.button('Delete session', 'ClientService/DeleteSession', remove) : '',
+    persistent ? view.button('Add subscription', 'ClientService/AddSubscription', subscribe) : '',
     view.button('Ban', 'BanService/AddBan', () => addBan(clientId)),
   );
 }
 
 /**
+ * @param {View} view
  * @param {Client} found
  * @param {ClientLimits} limits
  */
-function details({ connection, session, queue, will, subscriptions, subscriptionCount }, limits) {
+function details(
+  view,
+  { clientId, internal, connection, session, queue, will, subscriptions, subscriptionCount },
+  limits,
+) {
   const connected = connection
     ? facts({
         Since: ago(connection.since),
@@ -150,6 +167,13 @@ function details({ connection, session, queue, will, subscriptions, subscription
     Subscriptions: `${count(subscriptionCount)} of ${count(limits.subscriptions)}`,
     'Maximum packet size': bytes(limits.packetBytes),
   });
+  /** @param {string} filter */
+  const unsubscribe = (filter) =>
+    ask('Unsubscribe', html`Unsubscribe ${name(clientId)} from ${name(filter)}?`, [], async () => {
+      await call('ClientService/RemoveSubscription', { clientId, filter });
+      return 'Subscription removed.';
+    });
+  const editable = session && !internal && may('ClientService/RemoveSubscription');
   const filters = table(
     'Subscriptions',
     subscriptions,
@@ -158,6 +182,9 @@ function details({ connection, session, queue, will, subscriptions, subscription
       '>QoS': (each) => each.qos,
       Options: (each) =>
         [each.noLocal && 'no local', each.retainAsPublished && 'retain as published'].filter(Boolean).join(', '),
+      ...(editable && {
+        Actions: (each) => view.button('Remove', 'ClientService/RemoveSubscription', () => unsubscribe(each.filter)),
+      }),
     },
     'No subscriptions.',
   );

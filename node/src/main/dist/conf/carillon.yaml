@@ -399,6 +399,13 @@ classes:
       # Replaces mqtt.queue.maxBytes
       #maxBytes: 4GiB
 
+# Server-side subscriptions for every connecting client. Set the same on all nodes.
+autoSubscribe:
+  # Topic filters; %c is the client ID and %u the user name. A filter that the ACL denies is skipped
+  #filters: devices/%c/commands
+  # Maximum QoS of these subscriptions
+  #qos: 1
+
 # Bridges to other brokers, by name.
 bridges:
   #plant:

@@ -150,6 +150,15 @@ test('a client is disconnected and banned, and its page says why it went', async
   await plant.connect('unwanted');
 });
 
+test('a client is subscribed before it first connects', async () => {
+  const tab = await open(pageOf('unborn'));
+  await press(tab, 'Add subscription');
+  await confirm(tab, 'Subscribe', { Filter: 'unborn/#' });
+  await press(rowOf(tab, 'unborn/#'), 'Remove');
+  await confirm(tab, 'Unsubscribe');
+  await sees(tab, 'No subscriptions.');
+});
+
 test('retained messages are a tree; what is published is seen live, and deleted', async () => {
   const tab = await open('topics');
   await press(tab, 'Subscribe');

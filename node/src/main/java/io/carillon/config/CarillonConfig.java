@@ -23,6 +23,7 @@ import io.carillon.config.listener.MqttSnConfig;
 import io.carillon.config.node.AdminConfig;
 import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.AdminTlsConfig;
+import io.carillon.config.node.AutoSubscribeKeys;
 import io.carillon.config.node.ClientClassConfig;
 import io.carillon.config.node.HttpKeys;
 import io.carillon.config.node.LogConfig;
@@ -113,6 +114,10 @@ public record CarillonConfig(
                                     DiscoveryKeys.KEYS,
                                     PeerTlsConfig.KEYS),
                             ClientClassConfig.SECTION,
+                            Section.of(
+                                    "autoSubscribe",
+                                    "Server-side subscriptions for every connecting client. Set the same on all nodes.",
+                                    AutoSubscribeKeys.KEYS),
                             BridgeKeys.SECTION,
                             SinkKeys.SECTION,
                             Section.of(

@@ -184,6 +184,18 @@ public enum Metric {
             "session",
             "transient",
             "In-flight QoS 1 and 2 messages: sent to clients but not yet acknowledged"),
+    SUBSCRIPTIONS_AUTOMATIC(
+            COUNTER,
+            "server.subscriptions",
+            "source",
+            "configuration",
+            "Server-side subscriptions made or renewed"),
+    SUBSCRIPTIONS_BY_API(
+            COUNTER,
+            "server.subscriptions",
+            "source",
+            "api",
+            "Server-side subscriptions made or renewed"),
     WILLS(COUNTER, "wills", "Last will messages published"),
     RETAINED_MESSAGES(GAUGE, "retained.messages", "Retained messages"),
     RETAINED_BYTES(GAUGE, "retained.bytes", "Bytes of retained messages"),

@@ -8,6 +8,7 @@ import io.carillon.net.connect.ConnectedStage;
 import io.carillon.net.connect.OpenConnections;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientConnection;
+import io.carillon.net.connection.ClientFeatures;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.ListenerInfo;
 import java.util.function.Consumer;
@@ -55,7 +56,8 @@ public final class ConnectionFactory {
                         broker.retained(),
                         access,
                         broker.poisonTopics(),
-                        broker.clock()),
+                        broker.clock(),
+                        ClientFeatures.NONE),
                 open.unguarded());
     }
 

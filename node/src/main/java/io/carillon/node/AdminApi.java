@@ -13,6 +13,7 @@ import io.carillon.admin.backup.BackupService;
 import io.carillon.admin.backup.LastBackup;
 import io.carillon.admin.backup.Snapshots;
 import io.carillon.admin.client.ClientHandlers;
+import io.carillon.admin.client.ServerSubscriptions;
 import io.carillon.admin.connector.ConnectorService;
 import io.carillon.admin.connector.ConnectorSteps;
 import io.carillon.admin.explain.Explainer;
@@ -266,6 +267,8 @@ record AdminApi(
         new Maintenance(name(), effective.toYaml(), this::reload, backups).register(handlers);
 
         new ClientHandlers(name(), connections.admin(), shards, core.trie().directory())
+                .register(handlers);
+        new ServerSubscriptions(shards, Limits.clients(config), Limits.packets(config))
                 .register(handlers);
         handlers.on(GetClientLimitsRequest.class, _ -> AdminSetup.clientLimits(config));
         Publishing publishing =

@@ -234,7 +234,8 @@ record Core(
                         sys),
                 access.access(),
                 poisonTopics,
-                time);
+                time,
+                Features.clients(config));
     }
 
     private static Deployment deployment(

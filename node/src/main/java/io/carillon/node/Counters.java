@@ -34,6 +34,7 @@ final class Counters {
                     Map.entry(Metric.CONNECTS_ACCEPTED, NetCount.CONNECTS_ACCEPTED),
                     Map.entry(Metric.CONNECTS_REFUSED, NetCount.CONNECTS_REFUSED),
                     Map.entry(Metric.CONNECT_TIMEOUTS, NetCount.CONNECT_TIMEOUTS),
+                    Map.entry(Metric.SUBSCRIPTIONS_AUTOMATIC, NetCount.AUTO_SUBSCRIPTIONS),
                     Map.entry(Metric.TAKEOVERS, NetCount.TAKEOVERS),
                     Map.entry(Metric.KEEP_ALIVE_TIMEOUTS, NetCount.KEEP_ALIVE_TIMEOUTS),
                     Map.entry(Metric.PROOFS_EXPIRED, NetCount.PROOFS_EXPIRED),
@@ -200,6 +201,7 @@ final class Counters {
                 .read(Metric.QUEUE_BYTES, shards.queuedBytes::get)
                 .read(Metric.QUEUE_OLDEST, () -> shards.longestWaitMillis() / 1_000)
                 .read(Metric.IN_FLIGHT_DURABLE, shards.inFlight::get)
+                .read(Metric.SUBSCRIPTIONS_BY_API, shards.subscriptionsAdded::sum)
                 .read(Metric.WILLS, shards.wills::sum)
                 .read(Metric.DROPPED_OFFLINE, shards.droppedOffline::sum)
                 .read(Metric.PUBLISHES_DUPLICATE, shards.duplicates::sum)

@@ -23,6 +23,7 @@ import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Handles the packets from connected clients of durable sessions: subscriptions, acknowledgements,
@@ -42,6 +43,25 @@ final class ClientCommands {
     }
 
     void subscribe(Client client, DurableSession session, SubscribeCommand command) {
+        long attachment = client.attachment;
+        subscribe(
+                client,
+                session,
+                command,
+                suback -> {
+                    ClientChannel channel = client.channel;
+                    if (channel != null && client.attachment == attachment) {
+                        channel.send(List.of(suback));
+                    }
+                });
+    }
+
+    /** Responds once the subscriptions are durable and all nodes know them. */
+    void subscribe(
+            Client client,
+            DurableSession session,
+            SubscribeCommand command,
+            Consumer<Suback> response) {
         shard.journal().requireRoom();
         broadcasts.catchUp(List.of(client));
         ClientEffects effects = new ClientEffects(shard, client);
@@ -69,7 +89,8 @@ final class ClientCommands {
         }
         effects.flush();
         Suback suback = new Suback(command.packetId(), reasons); // [MQTT-3.8.4-1]
-        Subscribed subscribed = new Subscribed(client, session, suback, retained);
+        Subscribed subscribed =
+                new Subscribed(client, session, () -> response.accept(suback), retained);
         shard.routeAnnouncer().await(shard.number(), () -> onLoop(subscribed::arrive));
         shard.journal().whenDurable(subscribed::arrive);
     }
@@ -78,17 +99,18 @@ final class ClientCommands {
     private final class Subscribed {
         private final Client client;
         private final DurableSession session;
-        private final long attachment;
-        private final Suback suback;
+        private final Runnable respond;
         private final List<Subscription> retained;
         private int awaited = 2;
 
         Subscribed(
-                Client client, DurableSession session, Suback suback, List<Subscription> retained) {
+                Client client,
+                DurableSession session,
+                Runnable respond,
+                List<Subscription> retained) {
             this.client = client;
             this.session = session;
-            this.attachment = client.attachment;
-            this.suback = suback;
+            this.respond = respond;
             this.retained = retained;
         }
 
@@ -96,10 +118,7 @@ final class ClientCommands {
             if (--awaited > 0) {
                 return;
             }
-            ClientChannel channel = client.channel;
-            if (channel != null && client.attachment == attachment) {
-                channel.send(List.of(suback));
-            }
+            respond.run();
             if (!retained.isEmpty()) { // also for who has left: the filter is no longer new
                 feed(client, session, retained);
             }
@@ -139,10 +158,16 @@ final class ClientCommands {
     /** What is queued stays queued [MQTT-3.10.4-3] [MQTT3-3.10.4-3]. */
     private void unsubscribe(
             Client client, DurableSession session, Unsubscribe packet, ClientEffects effects) {
+        List<ReasonCode> reasons = unsubscribe(client, session, packet.filters(), effects);
+        effects.sendAfterCommit(new Unsuback(packet.packetId(), reasons)); // [MQTT-3.10.4-4]
+    }
+
+    List<ReasonCode> unsubscribe(
+            Client client, DurableSession session, List<String> filters, ClientEffects effects) {
         shard.journal().requireRoom();
         broadcasts.catchUp(List.of(client));
         List<ReasonCode> reasons = new ArrayList<>();
-        for (String filter : packet.filters()) {
+        for (String filter : filters) {
             Subscription removed = session.unsubscribe(filter, effects);
             if (removed != null) {
                 shard.trie().unsubscribe(client.requireSubscriber(), removed.filter());
@@ -150,7 +175,7 @@ final class ClientCommands {
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);
         }
         shard.sessionQuota().count(client);
-        effects.sendAfterCommit(new Unsuback(packet.packetId(), reasons)); // [MQTT-3.10.4-4]
+        return reasons;
     }
 
     /**

@@ -50,18 +50,25 @@ public final class LeaderAdmin {
     private final Attachments attachments;
     private final SendScheduler scheduler;
     private final QueueWriter queueing;
+    private final ClientCommands commands;
 
     LeaderAdmin(
             ShardContext shard,
             Sessions sessions,
             Attachments attachments,
             SendScheduler scheduler,
-            QueueWriter queueing) {
+            QueueWriter queueing,
+            ClientCommands commands) {
+        this.commands = commands;
         this.shard = shard;
         this.sessions = sessions;
         this.attachments = attachments;
         this.scheduler = scheduler;
         this.queueing = queueing;
+    }
+
+    public LeaderSubscriptions subscriptions() {
+        return new LeaderSubscriptions(shard, sessions, commands);
     }
 
     /** The facts about a client that need no disk read. */

@@ -171,7 +171,7 @@ final class Leadership {
 
     /** The operators' side. */
     LeaderAdmin supervision() {
-        return new LeaderAdmin(context, sessions, attachments, scheduler, queueing);
+        return new LeaderAdmin(context, sessions, attachments, scheduler, queueing, commands);
     }
 
     /** The side of state that comes from other brokers. */

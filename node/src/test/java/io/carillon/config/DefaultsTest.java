@@ -55,6 +55,7 @@ final class DefaultsTest {
             auth.passwords.failuresMax 10
             auth.takeover SAME_USER
             auth.userNameAsClientId false
+            autoSubscribe.qos 1
             cluster.bind 127.0.0.1:5701
             cluster.compareEvery 3600000
             cluster.discovery SEEDS

@@ -4,6 +4,7 @@ import io.carillon.delivery.PoisonTopics;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ClientFeatures;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.net.loop.EventLoopDelivery;
@@ -73,7 +74,8 @@ final class TestBroker {
                                 List.of(retained),
                                 access.access(),
                                 new PoisonTopics(false, clock),
-                                clock),
+                                clock,
+                                ClientFeatures.NONE),
                         limits.connectionsPerUserMax,
                         letIn::add);
     }

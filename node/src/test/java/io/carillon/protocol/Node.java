@@ -22,6 +22,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** A node for the tests of one class, and the connections to it of each test. */
 final class Node implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+    /** A setting that allows everything but a few topics, such as {@code secret/#}. */
+    static final String ACL = "acl.file=src/test/resources/backend-features-acl.yaml";
+
     private final List<String> settings;
     private final List<RawConnection> connections = new ArrayList<>();
     private Path data;

@@ -219,10 +219,7 @@ class ReshardTest {
     }
 
     private static List<String> received(TestClient client) {
-        return client.takeAndAcknowledge().stream()
-                .filter(text -> text.startsWith("publish "))
-                .map(text -> text.replaceAll("^publish | q\\d.*", ""))
-                .toList();
+        return client.takeMessages();
     }
 
     private static Publish exactlyOnce(int packetId, String payload, boolean dup) {

@@ -201,6 +201,14 @@ final class TestClient {
         return all;
     }
 
+    /** Like {@link #takeAndAcknowledge}, but only messages, as TOPIC=PAYLOAD. */
+    List<String> takeMessages() {
+        return takeAndAcknowledge().stream()
+                .filter(text -> text.startsWith("publish "))
+                .map(text -> text.replaceAll("^publish | q\\d.*", ""))
+                .toList();
+    }
+
     private static List<Packet> answer(Packet packet) {
         return switch (packet) {
             case Publish publish ->

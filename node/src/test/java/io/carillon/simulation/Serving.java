@@ -13,6 +13,7 @@ import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ClientFeatures;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.net.loop.EventLoopDelivery;
@@ -112,7 +113,8 @@ final class Serving {
                                         List.of(),
                                         Authorizer.ALLOW_ALL),
                                 new PoisonTopics(false, InstantSource.fixed(Instant.EPOCH)),
-                                world.clock));
+                                world.clock,
+                                ClientFeatures.NONE));
     }
 
     /** The event loop takes what comes from elsewhere when it has its turn. */

@@ -112,6 +112,8 @@ public final class Permissions {
                 ClusterServiceGrpc.getFinalizeUpgradeMethod(),
                 ClientServiceGrpc.getDeleteSessionMethod(),
                 ClientServiceGrpc.getGiveSessionMethod(),
+                ClientServiceGrpc.getAddSubscriptionMethod(),
+                ClientServiceGrpc.getRemoveSubscriptionMethod(),
                 ClientServiceGrpc.getPurgeQueueMethod(),
                 MessageServiceGrpc.getPurgeRetainedMethod(),
                 MessageServiceGrpc.getPublishMethod(),

@@ -18,6 +18,8 @@ final class PlainRoutes {
                     new Route(POST, "publish", "MessageService/PublishBatch", Form.BODY),
                     query(GET, "subscribe/{filter}", "MessageService/Subscribe"),
                     query(GET, "subscriptions", "MessageService/ListSubscriptions"),
+                    body(POST, "subscriptions", "ClientService/AddSubscription"),
+                    query(DELETE, "subscriptions", "ClientService/RemoveSubscription"),
                     query(GET, "retained", "MessageService/ListRetained"),
                     new Route(
                             GET,

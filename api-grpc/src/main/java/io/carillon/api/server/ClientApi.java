@@ -4,6 +4,8 @@ import com.google.protobuf.Message;
 import com.google.rpc.Code;
 import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.v1.AddSubscriptionRequest;
+import io.carillon.api.v1.AddSubscriptionResponse;
 import io.carillon.api.v1.Client;
 import io.carillon.api.v1.ClientLimits;
 import io.carillon.api.v1.ClientServiceGrpc.ClientServiceImplBase;
@@ -22,6 +24,8 @@ import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListQueueResponse;
 import io.carillon.api.v1.PurgeQueueRequest;
 import io.carillon.api.v1.PurgeQueueResponse;
+import io.carillon.api.v1.RemoveSubscriptionRequest;
+import io.carillon.api.v1.RemoveSubscriptionResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 
@@ -135,6 +139,23 @@ final class ClientApi extends ClientServiceImplBase {
                     InternalSessionGuard.check(nodes, request.getClientId());
                     askLeader(request.getClientId(), request);
                     return GiveSessionResponse.getDefaultInstance();
+                });
+    }
+
+    @Override
+    public void addSubscription(
+            AddSubscriptionRequest request, StreamObserver<AddSubscriptionResponse> caller) {
+        Reply.one(caller, () -> askLeader(request.getClientId(), request).getSubscriptionAdded());
+    }
+
+    @Override
+    public void removeSubscription(
+            RemoveSubscriptionRequest request, StreamObserver<RemoveSubscriptionResponse> caller) {
+        Reply.one(
+                caller,
+                () -> {
+                    askLeader(request.getClientId(), request);
+                    return RemoveSubscriptionResponse.getDefaultInstance();
                 });
     }
 

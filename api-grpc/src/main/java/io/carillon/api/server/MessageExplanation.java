@@ -95,7 +95,7 @@ final class MessageExplanation {
                     Outcome.STOPS,
                     client + " is not connected and has no durable session" + paths.whyGone(client),
                     "Check the client ID and connect the client. To queue messages while it is offline, connect"
-                            + " with a Session Expiry Interval");
+                            + " with a Session Expiry Interval, or run carillonctl subscription add");
         }
     }
 

@@ -20,6 +20,7 @@ import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.connection.Broker;
+import io.carillon.net.connection.ClientFeatures;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.net.connection.RouteBarrier;
@@ -109,7 +110,8 @@ final class TableBroker {
                                         List.of(),
                                         Authorizer.ALLOW_ALL),
                                 new PoisonTopics(false, InstantSource.system()),
-                                Sample.CLOCK));
+                                Sample.CLOCK,
+                                ClientFeatures.NONE));
     }
 
     TopicTrie topics() {

@@ -1,5 +1,6 @@
 package io.carillon.auth.acl;
 
+import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.topic.TopicSets;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * give them more nor free them from what is denied: a filter for a rule that allows takes only
  * names that are a part of one level, and one for a rule that denies takes them all.
  */
-final class FilterTemplate {
+public final class FilterTemplate {
     private static final Pattern PLACES = Pattern.compile("%u|%c|\\$\\{username}|\\$\\{clientid}");
     private static final Set<String> USER = Set.of("%u", "${username}");
 
@@ -75,7 +76,7 @@ final class FilterTemplate {
     }
 
     /** Like {@link #of(String, boolean)}, but the filter may begin with {@code $share/}. */
-    static FilterTemplate withPlaceholders(String text, boolean allows) {
+    public static FilterTemplate withPlaceholders(String text, boolean allows) {
         List<MatchResult> places = PLACES.matcher(text).results().toList();
         if (places.isEmpty()) {
             return verbatim(text);
@@ -178,6 +179,11 @@ final class FilterTemplate {
         // Nobody gets at the broker's own topics by choosing a name.
         boolean becameReserved = start.isEmpty() && filter.charAt(0) == '$';
         return becameReserved ? null : filter.toString();
+    }
+
+    /** The filter for an authenticated client, or null as in {@link #of(Subject)}. */
+    public @Nullable String expand(Identity client) {
+        return of(new Subject(client.userName(), client.clientId(), Set.of()));
     }
 
     /** Each level with a wildcard becomes that wildcard. Null if nothing is left of the filter. */

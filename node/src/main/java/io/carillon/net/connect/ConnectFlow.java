@@ -277,7 +277,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                 new ConnectedStage(connection, broker, open, client, agreed, attached);
         connection.stage(stage);
         open.add(client.id(), stage);
-        connection.gate().open(ReadGate.Reason.CONNECTING);
+        stage.start();
         // From now on whoever bans it, or changes its password, finds it here.
         Refused meanwhile = broker.access().whyExpelled(client.identity());
         if (meanwhile != null) {

@@ -39,6 +39,7 @@ import io.carillon.net.listen.channel.ClientCertificate;
 import io.carillon.net.listen.channel.ContinuedChannel;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
+import io.carillon.net.loop.ReadGate;
 import io.carillon.net.publish.PublishFlow;
 import io.carillon.net.publish.PublishPermission;
 import io.carillon.net.publish.PublishTarget;
@@ -47,6 +48,7 @@ import io.carillon.net.subscribe.SessionLink;
 import io.carillon.net.subscribe.SubscribeFlow;
 import io.carillon.net.subscribe.TransientLink;
 import io.carillon.session.ProtocolViolation;
+import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.Attached;
 import java.util.List;
 import java.util.function.Predicate;
@@ -78,6 +80,7 @@ public final class ConnectedStage implements Stage {
     private final int receiveMaximum;
     private final long sinceMillis;
     private boolean heard;
+    private boolean autoSubscribing;
 
     /** Something came in this turn that loops and shards have to follow. */
     private boolean demanding;
@@ -135,6 +138,44 @@ public final class ConnectedStage implements Stage {
                         this::proofExpired,
                         client.identity().grant().expiry(),
                         ClientCertificate.end(connection.channel()));
+    }
+
+    /**
+     * Begins to read the client's packets, once its server-side subscriptions are active: it misses
+     * no response to its first PUBLISH, and the next SUBACK is not for it.
+     */
+    void start() {
+        if (!broker.features().autoSubscribe().isEmpty()) {
+            try {
+                SubscribeCommand command =
+                        new SubscribeFlow(
+                                        connection, broker, client, session instanceof DurableLink)
+                                .automatic();
+                if (!command.items().isEmpty()) {
+                    autoSubscribing = true;
+                    session.fromClient(command);
+                    return;
+                }
+            } catch (ProtocolViolation e) {
+                connection.close(e.reason(), "autoSubscribe.filters: " + e.getMessage());
+                return;
+            }
+        }
+        connection.gate().open(ReadGate.Reason.CONNECTING);
+    }
+
+    @Override
+    public void subscribed(Suback answer) {
+        if (!autoSubscribing) {
+            connection.write(answer);
+            return;
+        }
+        autoSubscribing = false;
+        answer.reasons().stream()
+                .filter(reason -> !reason.isError())
+                .forEach(_ -> connection.count(NetCount.AUTO_SUBSCRIPTIONS));
+        // In a task of its own, since the session is still processing its response.
+        connection.deliveryLoop().post(() -> connection.gate().open(ReadGate.Reason.CONNECTING));
     }
 
     @Override

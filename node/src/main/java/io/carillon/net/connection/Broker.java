@@ -28,7 +28,8 @@ public record Broker(
         List<RetainedSource> retained,
         Access access,
         PoisonTopics poisonTopics,
-        TimeOfDay clock) {
+        TimeOfDay clock,
+        ClientFeatures features) {
     public Broker {
         retained = List.copyOf(retained);
     }

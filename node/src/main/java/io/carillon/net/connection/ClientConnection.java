@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Suback;
 import io.carillon.net.listen.channel.CertifiedName;
 import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.net.listen.channel.ForwardedRequest;
@@ -368,6 +369,11 @@ public final class ClientConnection implements Watcher.Party {
         if (!closed) {
             stage.fromSession(packets);
         }
+    }
+
+    /** The session has completed a subscribe request. */
+    public void subscribed(Suback answer) {
+        stage.subscribed(answer);
     }
 
     /** The durable session has another leader. */

@@ -2,6 +2,7 @@ package io.carillon.net.connection;
 
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Suback;
 import io.carillon.shard.api.Attached;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ public interface Stage {
 
     /** Packets of the durable session. */
     default void fromSession(List<Packet> packets) {}
+
+    /** The session has completed a subscribe request. */
+    default void subscribed(Suback answer) {}
 
     /** The durable session has another leader. */
     default void leaderChanged() {}

@@ -29,6 +29,7 @@ public enum NetCount {
     SUBSCRIPTIONS_NOT_SUPPORTED,
     /** Of clients whose session ends with the connection, and which have as many as they may. */
     SUBSCRIPTIONS_TOO_MANY,
+    AUTO_SUBSCRIPTIONS,
     DROPPED_QUEUE_FULL,
     DROPPED_EXPIRED,
     DROPPED_TOO_LARGE,

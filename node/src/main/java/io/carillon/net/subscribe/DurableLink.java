@@ -101,10 +101,10 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
                         "a QoS 2 message could not be stored"
                                 + (noRoom == null ? "" : ": " + noRoom));
                 return;
+            } else if (packet instanceof Suback answer) {
+                SubscribeFlow.answered(connection, answer);
+                connection.subscribed(answer);
             } else {
-                if (packet instanceof Suback answer) {
-                    SubscribeFlow.answered(connection, answer);
-                }
                 connection.write(packet instanceof Pubrec answer ? explained(answer) : packet);
                 quota.sent(packet);
             }

@@ -1,6 +1,7 @@
 package io.carillon.net.subscribe;
 
 import io.carillon.auth.AccessDecision;
+import io.carillon.auth.acl.FilterTemplate;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
@@ -20,6 +21,7 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SubscribeCommand;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +71,35 @@ public final class SubscribeFlow {
                         .map(each -> noted(each, check(each, packet.identifier())))
                         .toList();
         return new SubscribeCommand(packet.packetId(), items);
+    }
+
+    /**
+     * The configured server-side subscriptions that apply to this client and that its ACL allows.
+     */
+    public SubscribeCommand automatic() {
+        SubscriptionOptions options =
+                new SubscriptionOptions(
+                        broker.features().autoSubscribeQos(),
+                        false,
+                        false,
+                        SubscriptionOptions.RetainHandling.IF_NEW);
+        List<SubscribeCommand.Item> items = new ArrayList<>();
+        for (FilterTemplate template : broker.features().autoSubscribe()) {
+            String text = template.expand(client.identity());
+            if (text == null) {
+                continue;
+            }
+            Subscribe.Request request = new Subscribe.Request(text, options);
+            // The ACL selects the clients, so a denial is not logged or counted as an error.
+            SubscribeCommand.Item item =
+                    allowed(filter(text), options.maximumQos()) == null
+                            ? new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED)
+                            : check(request, 0);
+            if (noted(request, item) instanceof SubscribeCommand.Granted) {
+                items.add(item);
+            }
+        }
+        return new SubscribeCommand(1, items);
     }
 
     private SubscribeCommand.Item noted(Subscribe.Request request, SubscribeCommand.Item outcome) {

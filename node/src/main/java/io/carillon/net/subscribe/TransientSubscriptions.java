@@ -91,7 +91,7 @@ final class TransientSubscriptions {
         if (subscribing-- == SUBSCRIBING_MAX) {
             connection.gate().open(ReadGate.Reason.SUBSCRIBING);
         }
-        connection.write(suback);
+        connection.subscribed(suback);
         subscriber.addRetained(wantRetained);
     }
 

@@ -19,6 +19,7 @@ public final class ShardMetrics {
     public final LongAdder sessionsExpired = new LongAdder();
     public final LongAdder subscriptionsTooMany = new LongAdder();
     public final LongAdder subscriptionsTooLong = new LongAdder();
+    public final LongAdder subscriptionsAdded = new LongAdder();
     public final LongAdder refused = new LongAdder();
 
     /** Leaderships that stopped waiting for a node to report its connections. */

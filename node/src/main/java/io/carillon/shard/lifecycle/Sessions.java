@@ -124,6 +124,19 @@ public final class Sessions implements EvictedSessions.Host {
 
     /** Opens a session of the broker's own, which never expires and never has a connection. */
     public Client openInternal(String clientId, Principal owner) {
+        return open(clientId, owner, ConnectProperties.NEVER_EXPIRES);
+    }
+
+    /** Opens a persistent session for a client that has not connected yet. */
+    public Client provision(String clientId, Principal owner, long expirySeconds) {
+        Client client = open(clientId, owner, expirySeconds);
+        DurableSession session = client.requireSubscriber().session();
+        applyLimits(client, session);
+        expiry.schedule(session.row());
+        return client;
+    }
+
+    private Client open(String clientId, Principal owner, long expirySeconds) {
         Client client = shard.clients().computeIfAbsent(clientId, Client::new);
         own(client, owner);
         SessionRow row =
@@ -132,7 +145,7 @@ public final class Sessions implements EvictedSessions.Host {
                         client.id,
                         client.principal,
                         true,
-                        ConnectProperties.NEVER_EXPIRES,
+                        expirySeconds,
                         0,
                         0,
                         false,

@@ -1,12 +1,16 @@
 package io.carillon.api.cli;
 
 import io.carillon.api.cli.output.Table;
+import io.carillon.api.v1.AddSubscriptionRequest;
+import io.carillon.api.v1.AddSubscriptionResponse;
+import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ListReceiversRequest;
 import io.carillon.api.v1.ListReceiversResponse;
 import io.carillon.api.v1.ListSubscriptionsRequest;
 import io.carillon.api.v1.ListSubscriptionsResponse;
 import io.carillon.api.v1.MessageServiceGrpc;
 import io.carillon.api.v1.MessageServiceGrpc.MessageServiceBlockingStub;
+import io.carillon.api.v1.RemoveSubscriptionRequest;
 import io.carillon.api.v1.Subscription;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -16,7 +20,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
 /** Commands for subscriptions. */
-@Command(name = "subscription", description = "Inspects subscriptions.")
+@Command(name = "subscription", description = "Manages subscriptions.")
 final class SubscriptionCommand {
     @ParentCommand Carillonctl ctl;
 
@@ -59,6 +63,63 @@ final class SubscriptionCommand {
                                     stub()::listReceivers);
                     ctl.out().show(found, table(found.getSubscriptionsList()));
                 });
+    }
+
+    @Command(
+            description =
+                    "Subscribes a client's persistent session, and creates the session if there is none.")
+    void add(
+            @Parameters(paramLabel = "FILTER") String filter,
+            @Option(
+                            names = "--client",
+                            paramLabel = "CLIENT",
+                            required = true,
+                            description = "Client ID.")
+                    String clientId,
+            @Option(
+                            names = {"-q", "--qos"},
+                            paramLabel = "QOS",
+                            defaultValue = "1",
+                            description = "Maximum QoS (default: 1).")
+                    int qos,
+            @Option(
+                            names = "--user",
+                            paramLabel = "USER",
+                            defaultValue = "",
+                            description =
+                                    "Owner of a new session (default: the first user who connects).")
+                    String user) {
+        AddSubscriptionRequest request =
+                AddSubscriptionRequest.newBuilder()
+                        .setClientId(clientId)
+                        .setFilter(filter)
+                        .setQos(qos)
+                        .setUserName(user)
+                        .build();
+        AddSubscriptionResponse done =
+                ClientServiceGrpc.newBlockingStub(ctl.calls()).addSubscription(request);
+        String session = done.getSessionCreated() ? " in a new persistent session" : "";
+        ctl.out().done(done, "Subscribed %s to %s%s.".formatted(clientId, filter, session));
+    }
+
+    @Command(description = "Removes a subscription of a persistent session. Queued messages stay.")
+    void remove(
+            @Parameters(paramLabel = "FILTER") String filter,
+            @Option(
+                            names = "--client",
+                            paramLabel = "CLIENT",
+                            required = true,
+                            description = "Client ID.")
+                    String clientId) {
+        RemoveSubscriptionRequest request =
+                RemoveSubscriptionRequest.newBuilder()
+                        .setClientId(clientId)
+                        .setFilter(filter)
+                        .build();
+        ctl.out()
+                .done(
+                        ClientServiceGrpc.newBlockingStub(ctl.calls()).removeSubscription(request),
+                        "Unsubscribed %s from %s.".formatted(clientId, filter));
     }
 
     static Table table(List<Subscription> subscriptions) {

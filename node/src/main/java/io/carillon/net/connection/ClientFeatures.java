@@ -1,0 +1,14 @@
+package io.carillon.net.connection;
+
+import io.carillon.auth.acl.FilterTemplate;
+import io.carillon.mqtt.packet.QoS;
+import java.util.List;
+
+/**
+ * The opt-in features that connections take part in.
+ *
+ * @param autoSubscribe the filters to which the broker subscribes each client
+ */
+public record ClientFeatures(List<FilterTemplate> autoSubscribe, QoS autoSubscribeQos) {
+    public static final ClientFeatures NONE = new ClientFeatures(List.of(), QoS.AT_MOST_ONCE);
+}

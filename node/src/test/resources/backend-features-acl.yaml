@@ -1,0 +1,5 @@
+rules:
+  - allow: all
+    topics: ["#"]
+  - deny: all
+    topics: ["secret/#"]
