@@ -7,6 +7,7 @@ import { client } from './pages/client.js';
 import { clients } from './pages/clients.js';
 import { connector } from './pages/connector.js';
 import { deadLetters } from './pages/dead-letters.js';
+import { delayed } from './pages/delayed.js';
 import { explain } from './pages/explain.js';
 import { groups } from './pages/groups.js';
 import { login } from './pages/login.js';
@@ -34,6 +35,7 @@ const PAGES = [
   { path: 'clients', title: 'Clients', open: clients },
   { path: 'client', title: 'Client', open: client, below: 'clients' },
   { path: 'topics', title: 'Topics', open: topics },
+  { path: 'delayed', title: 'Delayed messages', open: delayed, below: 'topics' },
   { path: 'explain', title: 'Explain', open: explain },
   { path: 'trace', title: 'Trace', open: trace, needs: 'DiagnosisService/Trace' },
   { path: 'sinks', title: 'Sinks and bridges', open: sinks },

@@ -5,7 +5,7 @@ import { base64, call, may, stream } from '../api.js';
 import { Feed } from '../parts/feed.js';
 import { clock, name } from '../parts/format.js';
 import { choice, field, form, QOS, textArea } from '../parts/forms.js';
-import { section, table } from '../parts/layout.js';
+import { heading, section, table } from '../parts/layout.js';
 import { Payloads } from '../parts/payload.js';
 import { topicBrowser } from '../parts/topic-browser.js';
 import { html } from '../toolkit.js';
@@ -19,7 +19,8 @@ export function topics(view) {
     ...(may('MessageService/Publish') ? [publish(view)] : []),
     ...(may('MessageService/Subscribe') ? [subscribe(view)] : []),
   ];
-  view.show(() => html`<h1>Topics</h1>${parts.map((part) => part())}`);
+  const title = heading('Topics', html`<a href="#/delayed">Delayed messages</a>`);
+  view.show(() => html`${title}${parts.map((part) => part())}`);
 }
 
 /** @param {View} view */

@@ -6,6 +6,7 @@ import { table } from './layout.js';
 
 /** @type {Record<string, string>} */
 const CHECKS = {
+  feature: 'Special topic',
   authentication: 'Authentication',
   authorization: 'Authorization (ACL)',
   route: 'Cluster routing',

@@ -406,6 +406,19 @@ autoSubscribe:
   # Maximum QoS of these subscriptions
   #qos: 1
 
+# Delayed publish.
+delayed:
+  # Store a message to $delayed/SECONDS/TOPIC and publish it to TOPIC later; otherwise that is an ordinary topic
+  #enabled: false
+  # Longest delay
+  #maxDelay: 50d
+  # Pending messages per user in the whole cluster; publishers without a user name share one allowance
+  #maxMessagesPerUser: 100000
+  # Total size of a user's pending messages
+  #maxBytesPerUser: 256MiB
+  # Total size of the pending messages in the shards that a node leads
+  #maxBytes: 4GiB
+
 # Bridges to other brokers, by name.
 bridges:
   #plant:

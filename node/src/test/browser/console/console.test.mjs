@@ -159,6 +159,15 @@ test('a client is subscribed before it first connects', async () => {
   await sees(tab, 'No subscriptions.');
 });
 
+test('a delayed message is listed and deleted', async () => {
+  await publisher.publishAsync('$delayed/3600/later', MARKUP, { qos: 1 });
+  const tab = await open('topics');
+  await follow(tab, 'Delayed messages');
+  await press(rowOf(tab, 'later'), 'Delete');
+  await confirm(tab, 'Delete');
+  await sees(tab, 'No pending messages.');
+});
+
 test('retained messages are a tree; what is published is seen live, and deleted', async () => {
   const tab = await open('topics');
   await press(tab, 'Subscribe');

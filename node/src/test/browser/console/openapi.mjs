@@ -123,6 +123,11 @@ export async function checkDocument(plant) {
   await plant.call('ConnectorService/PutSink', { name: 'kept', config: sinkOf(plant) });
   await plant.call('ConnectorService/PutBridge', { name: 'kept', config: bridgeOf(plant) });
 
+  for (const operation of ['delete_delayed_id', 'DelayedService_CancelDelayed']) {
+    await plant.call('MessageService/Publish', { topic: '$delayed/3600/api/later', qos: 1 });
+    REQUESTS[operation] = { id: (await plant.call('DelayedService/ListDelayed')).messages.at(-1).id };
+  }
+
   const { paths, components } = await (await plant.fetch('/api/v1/openapi.json')).json();
   // A field that the document lacks is a fault, too.
   for (const schema of Object.values(components.schemas)) schema.additionalProperties = false;

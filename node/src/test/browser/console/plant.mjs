@@ -44,6 +44,7 @@ export class Plant {
       'admin.users=ana=operate',
       'storage.fsync=os',
       'cluster.shards=6',
+      'delayed.enabled=true',
       'listeners.sensors.type=mqttsn',
       `listeners.sensors.bind=${this.host}:0`,
       'sinks.alarms.topics=alarms/#',

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * rules for all.
  */
 @AnyThread
-public record GrantedTopics(Authorizer rules) implements Authorizer {
+public record GrantedTopics(Authorizer rules) implements ForwardingAuthorizer {
 
     @Override
     public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
@@ -59,26 +59,6 @@ public record GrantedTopics(Authorizer rules) implements Authorizer {
     public AccessDecision whyReceive(Identity identity, Topic topic) {
         List<TopicFilter> granted = identity.grant().subscribe();
         return holds(granted, topic.name()) ? rules.whyReceive(identity, topic) : beyond(granted);
-    }
-
-    @Override
-    public AccessDecision whyConnect(Identity identity) {
-        return rules.whyConnect(identity);
-    }
-
-    @Override
-    public AccessDecision whyUnsubscribe(Identity identity, TopicFilter filter) {
-        return rules.whyUnsubscribe(identity, filter);
-    }
-
-    @Override
-    public boolean filtersDeliveries(Identity identity) {
-        return rules.filtersDeliveries(identity);
-    }
-
-    @Override
-    public long generation() {
-        return rules.generation();
     }
 
     private static boolean holds(@Nullable List<TopicFilter> granted, String topic) {

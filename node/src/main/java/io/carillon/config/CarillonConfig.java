@@ -25,6 +25,7 @@ import io.carillon.config.node.AdminHttpConfig;
 import io.carillon.config.node.AdminTlsConfig;
 import io.carillon.config.node.AutoSubscribeKeys;
 import io.carillon.config.node.ClientClassConfig;
+import io.carillon.config.node.DelayedKeys;
 import io.carillon.config.node.HttpKeys;
 import io.carillon.config.node.LogConfig;
 import io.carillon.config.node.MqttKeys;
@@ -118,6 +119,7 @@ public record CarillonConfig(
                                     "autoSubscribe",
                                     "Server-side subscriptions for every connecting client. Set the same on all nodes.",
                                     AutoSubscribeKeys.KEYS),
+                            Section.of("delayed", "Delayed publish.", DelayedKeys.KEYS),
                             BridgeKeys.SECTION,
                             SinkKeys.SECTION,
                             Section.of(

@@ -2,6 +2,7 @@ package io.carillon.delivery;
 
 import io.carillon.record.SelectedMember;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage;
@@ -33,6 +34,14 @@ public final class LocalShardDelivery implements ShardDelivery {
     @Override
     public void retain(Publication publication, @Nullable PublishReceipt receipt) {
         shards.retain(publication, share(receipt));
+    }
+
+    @Override
+    public void delay(Publication publication, @Nullable Receipt receipt) {
+        shards.give(
+                shards.number(DelaySettings.ownerOf(publication)),
+                new ShardMessage(publication, new Purpose.Delaying(), null),
+                receipt);
     }
 
     @Override

@@ -4,9 +4,11 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.SelectedMember;
+import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardRouter;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.LoopTargets;
@@ -29,6 +31,7 @@ public final class Router implements MessageRouter, ShardRouter {
     private final TopicTrie trie;
     private final DeliveryLoop[] eventLoops;
     private final ShardDelivery shardDelivery;
+    private final DelaySettings delays;
 
     /**
      * The router of a node.
@@ -38,6 +41,15 @@ public final class Router implements MessageRouter, ShardRouter {
      */
     public Router(
             TopicTrie trie, List<? extends DeliveryLoop> eventLoops, ShardDelivery shardDelivery) {
+        this(trie, eventLoops, shardDelivery, ShardFeatures.NONE);
+    }
+
+    public Router(
+            TopicTrie trie,
+            List<? extends DeliveryLoop> eventLoops,
+            ShardDelivery shardDelivery,
+            ShardFeatures features) {
+        this.delays = features.delayed();
         this.trie = trie;
         this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
         this.shardDelivery = shardDelivery;
@@ -53,10 +65,31 @@ public final class Router implements MessageRouter, ShardRouter {
     @Override
     public @Nullable ReasonCode publish(
             Publication publication, Match match, @Nullable Receipt receipt) {
+        return route(publication, match, SharedSelection.NONE, receipt);
+    }
+
+    private @Nullable ReasonCode route(
+            Publication publication,
+            @Nullable Match known,
+            SharedSelection selection,
+            @Nullable Receipt receipt) {
+        Topic topic = publication.message().topic();
+        if (delays.appliesTo(topic)) {
+            return delay(publication, receipt);
+        }
         // No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
         return publication.retain()
-                ? publishRetained(publication, SharedSelection.NONE, receipt)
-                : deliver(publication, match, SharedSelection.NONE, receipt);
+                ? publishRetained(publication, selection, receipt)
+                : deliver(
+                        publication, known == null ? trie.match(topic) : known, selection, receipt);
+    }
+
+    private @Nullable ReasonCode delay(Publication publication, @Nullable Receipt receipt) {
+        if (delays.rejection(publication.message().topic()) != null) {
+            return ReasonCode.TOPIC_NAME_INVALID;
+        }
+        shardDelivery.delay(publication, receipt);
+        return null;
     }
 
     /**
@@ -113,14 +146,7 @@ public final class Router implements MessageRouter, ShardRouter {
 
     @Override
     public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
-        ReasonCode outcome =
-                publication.retain()
-                        ? publishRetained(publication, selection, receipt)
-                        : deliver(
-                                publication,
-                                trie.match(publication.message().topic()),
-                                selection,
-                                receipt);
+        ReasonCode outcome = route(publication, null, selection, receipt);
         if (outcome != null) {
             receipt.done(outcome);
         }

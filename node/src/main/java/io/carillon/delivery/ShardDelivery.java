@@ -3,6 +3,7 @@ package io.carillon.delivery;
 import io.carillon.record.SelectedMember;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.topic.LoopTargets;
 import io.carillon.topic.Subscriber;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public interface ShardDelivery {
     /** Sends a retained message to the shard of its topic. Opens a share of the receipt. */
     void retain(Publication publication, @Nullable PublishReceipt receipt);
+
+    /** Sends a delayed message to the shard of its user. */
+    void delay(Publication publication, @Nullable Receipt receipt);
 
     /** The shard or node of a shared subscription's member. */
     SelectedMember locate(String sharedFilter, Subscriber member);

@@ -196,6 +196,32 @@ public enum Metric {
             "source",
             "api",
             "Server-side subscriptions made or renewed"),
+    DELAYED_MESSAGES(GAUGE, "delayed.messages", "Pending delayed messages"),
+    DELAYED_BYTES(GAUGE, "delayed.bytes", "Size of the pending delayed messages"),
+    DELAYED_PUBLISHED(
+            COUNTER, "delayed.published", "Delayed messages that became due and were published"),
+    DELAYED_INVALID(
+            COUNTER,
+            "delayed.rejected",
+            "cause",
+            "invalid",
+            "Delayed messages that were rejected, or dropped when due"),
+    DELAYED_OVER_LIMIT(
+            COUNTER,
+            "delayed.rejected",
+            "cause",
+            "over-limit",
+            "Delayed messages that were rejected, or dropped when due"),
+    DELAYED_NOT_AUTHORIZED(
+            COUNTER,
+            "delayed.rejected",
+            "cause",
+            "not-authorized",
+            "Delayed messages that were rejected, or dropped when due"),
+    OUTBOX_MESSAGES(
+            GAUGE,
+            "outbox.messages",
+            "Due delayed messages that not all subscribers have stored yet"),
     WILLS(COUNTER, "wills", "Last will messages published"),
     RETAINED_MESSAGES(GAUGE, "retained.messages", "Retained messages"),
     RETAINED_BYTES(GAUGE, "retained.bytes", "Bytes of retained messages"),

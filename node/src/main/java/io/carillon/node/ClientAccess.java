@@ -151,7 +151,7 @@ final class ClientAccess implements Reloadable, AutoCloseable {
                 new Access(
                         authenticator,
                         authenticator.enhanced(),
-                        new GrantedTopics(rules),
+                        Features.authorizer(config, new GrantedTopics(rules)),
                         bans,
                         new ClientIdRule(
                                 auth.clientId(),

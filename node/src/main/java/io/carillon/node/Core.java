@@ -161,17 +161,18 @@ record Core(
                         access.rights(),
                         time,
                         Limits.shards(
-                                config,
-                                metadata.features(),
-                                deployment.reattachMillis(),
-                                connectorLimits.queues()),
+                                        config,
+                                        metadata.features(),
+                                        deployment.reattachMillis(),
+                                        connectorLimits.queues())
+                                .with(Features.shards(config, metadata.features())),
                         shardMetrics);
         all.set(shards);
         List<? extends DeliveryLoop> eventLoopDeliveries =
                 deployment.wrapEventLoops(deliveryLoops.deliveryLoops());
         ShardDelivery shardDelivery =
                 deployment.shardDelivery(shards, eventLoopDeliveries, publisher::get);
-        Router router = new Router(trie, eventLoopDeliveries, shardDelivery);
+        Router router = new Router(trie, eventLoopDeliveries, shardDelivery, shards.features());
         publisher.set(deployment.shardRouter(router));
         deployment.open(shards);
         connectorLimits.follow(shards);
@@ -235,7 +236,7 @@ record Core(
                 access.access(),
                 poisonTopics,
                 time,
-                Features.clients(config));
+                Features.clients(config, shards.features()));
     }
 
     private static Deployment deployment(

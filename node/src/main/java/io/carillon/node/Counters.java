@@ -35,6 +35,7 @@ final class Counters {
                     Map.entry(Metric.CONNECTS_REFUSED, NetCount.CONNECTS_REFUSED),
                     Map.entry(Metric.CONNECT_TIMEOUTS, NetCount.CONNECT_TIMEOUTS),
                     Map.entry(Metric.SUBSCRIPTIONS_AUTOMATIC, NetCount.AUTO_SUBSCRIPTIONS),
+                    Map.entry(Metric.DELAYED_INVALID, NetCount.DELAYS_INVALID),
                     Map.entry(Metric.TAKEOVERS, NetCount.TAKEOVERS),
                     Map.entry(Metric.KEEP_ALIVE_TIMEOUTS, NetCount.KEEP_ALIVE_TIMEOUTS),
                     Map.entry(Metric.PROOFS_EXPIRED, NetCount.PROOFS_EXPIRED),
@@ -202,6 +203,12 @@ final class Counters {
                 .read(Metric.QUEUE_OLDEST, () -> shards.longestWaitMillis() / 1_000)
                 .read(Metric.IN_FLIGHT_DURABLE, shards.inFlight::get)
                 .read(Metric.SUBSCRIPTIONS_BY_API, shards.subscriptionsAdded::sum)
+                .read(Metric.DELAYED_MESSAGES, shards.delayedMessages::get)
+                .read(Metric.DELAYED_BYTES, shards.delayedBytes::get)
+                .read(Metric.DELAYED_PUBLISHED, shards.delayedPublished::sum)
+                .read(Metric.DELAYED_OVER_LIMIT, shards.delayedOverLimit::sum)
+                .read(Metric.DELAYED_NOT_AUTHORIZED, shards.delayedNotAuthorized::sum)
+                .read(Metric.OUTBOX_MESSAGES, shards.outboxMessages::get)
                 .read(Metric.WILLS, shards.wills::sum)
                 .read(Metric.DROPPED_OFFLINE, shards.droppedOffline::sum)
                 .read(Metric.PUBLISHES_DUPLICATE, shards.duplicates::sum)

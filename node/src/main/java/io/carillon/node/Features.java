@@ -1,21 +1,44 @@
 package io.carillon.node;
 
+import io.carillon.auth.Authorizer;
+import io.carillon.auth.DelayedAuthorizer;
 import io.carillon.auth.acl.FilterTemplate;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.node.AutoSubscribeKeys;
+import io.carillon.config.node.DelayedKeys;
+import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientFeatures;
+import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.ShardFeatures;
 import java.util.List;
 
 /** Translates the configuration of opt-in messaging features for the parts that implement them. */
 final class Features {
     private Features() {}
 
-    static ClientFeatures clients(CarillonConfig config) {
+    static ClientFeatures clients(CarillonConfig config, ShardFeatures shards) {
         return new ClientFeatures(
                 config.find(AutoSubscribeKeys.FILTERS).orElse(List.of()).stream()
                         .map(filter -> FilterTemplate.withPlaceholders(filter, true))
                         .toList(),
-                QoS.of(config.get(AutoSubscribeKeys.QOS)));
+                QoS.of(config.get(AutoSubscribeKeys.QOS)),
+                shards);
+    }
+
+    static ShardFeatures shards(CarillonConfig config, FeatureLevel level) {
+        return new ShardFeatures(
+                new DelaySettings(
+                        config.get(DelayedKeys.ENABLED),
+                        () -> level.isAtLeast(FeatureLevel.V2),
+                        config.get(DelayedKeys.MAX_DELAY) / 1_000,
+                        config.get(DelayedKeys.MAX_MESSAGES_PER_USER),
+                        config.get(DelayedKeys.MAX_BYTES_PER_USER),
+                        config.get(DelayedKeys.MAX_BYTES)));
+    }
+
+    /** Extends the ACL to the topics of the enabled features. */
+    static Authorizer authorizer(CarillonConfig config, Authorizer rules) {
+        return config.get(DelayedKeys.ENABLED) ? new DelayedAuthorizer(rules) : rules;
     }
 }

@@ -27,6 +27,7 @@ final class PublishingFields {
     private static final int MATCHING = 1;
     private static final int MEMBER = 2;
     private static final int RETAINING = 3;
+    private static final int DELAYING = 4;
     private static final int AGAIN = 8;
 
     private PublishingFields() {}
@@ -148,6 +149,7 @@ final class PublishingFields {
             case Purpose.Member(String filter, long start) ->
                     out.putByte(MEMBER | again).putText(filter).putNumber(start);
             case Purpose.Retaining _ -> out.putByte(RETAINING | again);
+            case Purpose.Delaying _ -> out.putByte(DELAYING | again);
         }
         out.putNumber(part.shard() + 1).putNumber(part.number());
         if (part.number() != 0) {
@@ -162,11 +164,13 @@ final class PublishingFields {
                     case MATCHING -> new Purpose.Matching();
                     case MEMBER -> new Purpose.Member(in.getText(), in.getNumber());
                     case RETAINING -> new Purpose.Retaining();
+                    case DELAYING -> new Purpose.Delaying();
                     default -> throw new IllegalArgumentException("a purpose of " + flags);
                 };
         int shard = in.getInt(0, ShardId.NUMBER_MAX + 1) - 1;
-        if (shard == Part.TRANSIENTS && purpose instanceof Purpose.Retaining) {
-            throw new IllegalArgumentException("only shards retain");
+        if (shard == Part.TRANSIENTS
+                && (purpose instanceof Purpose.Retaining || purpose instanceof Purpose.Delaying)) {
+            throw new IllegalArgumentException("only shards store");
         }
         long number = in.getNumber(0, Long.MAX_VALUE);
         long first = number == 0 ? 0 : number - in.getNumber(0, number);

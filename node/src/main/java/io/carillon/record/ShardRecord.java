@@ -115,7 +115,7 @@ public sealed interface ShardRecord {
     /** Rows of the metadata store. */
     record MetadataChanged(List<KeyValue> rows) implements ShardRecord {}
 
-    /** Rows of evicted sessions, changed in this order. */
+    /** Rows of evicted sessions or opt-in features, changed in this order. */
     record RowsChanged(List<RowChange> changes) implements ShardRecord {}
 
     /** A null value deletes the row. */
@@ -149,8 +149,12 @@ public sealed interface ShardRecord {
         }
     }
 
-    /** Number and bytes of the retained messages of a shard. */
+    /** Number and bytes of the retained or delayed messages of a shard. */
     record Totals(long messages, long bytes) {
         public static final Totals NONE = new Totals(0, 0);
+
+        public Totals plus(long moreMessages, long moreBytes) {
+            return new Totals(messages + moreMessages, bytes + moreBytes);
+        }
     }
 }

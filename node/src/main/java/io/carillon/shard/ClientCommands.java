@@ -201,7 +201,9 @@ final class ClientCommands {
                         client.id,
                         client.attachment,
                         exchange.sequence(),
-                        packet.retain() || shard.settings().hasSinks() ? client.principal : null);
+                        shard.settings().needsPrincipal(topic(packet), packet.retain())
+                                ? client.principal
+                                : null);
         Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
         Runnable route =
                 exchange.isRetry()

@@ -16,6 +16,7 @@ import io.carillon.shard.api.SessionState;
 import io.carillon.shard.evict.EvictedStore.Subscribed;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.Sessions;
+import io.carillon.shard.outbox.DelayedMessages;
 import io.carillon.shard.queue.QueueWriter;
 import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.state.Client;
@@ -51,6 +52,7 @@ public final class LeaderAdmin {
     private final SendScheduler scheduler;
     private final QueueWriter queueing;
     private final ClientCommands commands;
+    private final DelayedMessages delayed;
 
     LeaderAdmin(
             ShardContext shard,
@@ -58,13 +60,19 @@ public final class LeaderAdmin {
             Attachments attachments,
             SendScheduler scheduler,
             QueueWriter queueing,
-            ClientCommands commands) {
+            ClientCommands commands,
+            DelayedMessages delayed) {
+        this.delayed = delayed;
         this.commands = commands;
         this.shard = shard;
         this.sessions = sessions;
         this.attachments = attachments;
         this.scheduler = scheduler;
         this.queueing = queueing;
+    }
+
+    public DelayedMessages delayed() {
+        return delayed;
     }
 
     public LeaderSubscriptions subscriptions() {

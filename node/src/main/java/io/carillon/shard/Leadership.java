@@ -20,6 +20,8 @@ import io.carillon.shard.lifecycle.ReattachBarrier;
 import io.carillon.shard.lifecycle.SessionLoader;
 import io.carillon.shard.lifecycle.SessionRecovery;
 import io.carillon.shard.lifecycle.Sessions;
+import io.carillon.shard.outbox.DelayedMessages;
+import io.carillon.shard.outbox.ShardOutbox;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.DeferredPublications;
 import io.carillon.shard.queue.QueueSampler;
@@ -71,6 +73,8 @@ final class Leadership {
     private final SequenceCheck sequenceCheck = new SequenceCheck();
     private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
     private final DeferredPublications deferred;
+    private final ShardOutbox outbox;
+    private final DelayedMessages delayed;
 
     private @Nullable Iterator<Client> unloading;
 
@@ -80,6 +84,7 @@ final class Leadership {
         this.journal = context.journal();
         this.scheduler = new SendScheduler(context);
         this.queueRounds = new QueueSampler(context);
+        this.outbox = new ShardOutbox(context);
         this.sessions = new Sessions(context);
         this.attachments = new Attachments(context, sessions, scheduler);
         this.commands = new ClientCommands(context, scheduler, sessions.evicted().loadedFanOut());
@@ -87,6 +92,7 @@ final class Leadership {
         this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
         this.retaining = new RetainedStore(context, deduplication);
         this.deferred = new DeferredPublications(context, queueing::hasRoom);
+        this.delayed = new DelayedMessages(context, outbox, deduplication);
         this.loader = new SessionLoader(context, sessions);
         this.recovery = new SessionRecovery(context, sessions, loader);
         this.reattachBarrier = new ReattachBarrier(context, this::admit, this::reattachOver);
@@ -114,6 +120,7 @@ final class Leadership {
         if (journal.leads()) {
             recovery.begin();
             context.schedule(TICK_MILLIS, this::tick);
+            outbox.begin(delayed::releaseDue);
         }
     }
 
@@ -166,12 +173,15 @@ final class Leadership {
         }
         retaining.forget();
         queueRounds.forget();
+        outbox.forget();
+        delayed.forget();
         return false;
     }
 
     /** The operators' side. */
     LeaderAdmin supervision() {
-        return new LeaderAdmin(context, sessions, attachments, scheduler, queueing, commands);
+        return new LeaderAdmin(
+                context, sessions, attachments, scheduler, queueing, commands, delayed);
     }
 
     /** The side of state that comes from other brokers. */
@@ -211,6 +221,8 @@ final class Leadership {
             sessions.tick();
             retaining.tick();
             deduplication.tick();
+            outbox.tick();
+            delayed.releaseDue();
         }
     }
 
@@ -365,6 +377,11 @@ final class Leadership {
         Publication publication = shardMessage.publication();
         switch (shardMessage.purpose()) {
             case ShardMessage.Purpose.Retaining _ -> retain(publication, receipt);
+            case ShardMessage.Purpose.Delaying _ ->
+                    storeOrDefer(
+                            publication,
+                            receipt,
+                            () -> queueing.storeWith(delayed::add, publication, receipt));
             case ShardMessage.Purpose.Matching _ -> {
                 if (!stalePublishFilter.isStale(publication)) {
                     match(publication, receipt);
@@ -395,16 +412,20 @@ final class Leadership {
     }
 
     void retain(Publication publication, @Nullable Receipt receipt) {
+        storeOrDefer(publication, receipt, () -> retaining.retain(publication, receipt));
+    }
+
+    private void storeOrDefer(Publication publication, @Nullable Receipt receipt, Runnable write) {
         if (receipt != null && deferred.concerns(publication)) {
-            deferred.add(publication, () -> storeRetained(publication, receipt));
+            deferred.add(publication, () -> storeNow(write, receipt));
         } else {
-            storeRetained(publication, receipt);
+            storeNow(write, receipt);
         }
     }
 
-    private void storeRetained(Publication publication, @Nullable Receipt receipt) {
+    private void storeNow(Runnable write, @Nullable Receipt receipt) {
         try {
-            retaining.retain(publication, receipt);
+            write.run();
         } catch (RuntimeException e) {
             logUnexpected(e);
             deduplication.forget();

@@ -11,7 +11,6 @@ import io.carillon.session.Watcher;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.DiskSpace;
-import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.ReattachRequest;
@@ -21,6 +20,7 @@ import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.RetainedSource;
 import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.SessionOwner;
+import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
@@ -57,7 +57,7 @@ public final class Shards implements SessionOwner, RetainedSource {
     private final List<Integer> all;
 
     private final ShardMetrics metrics;
-    private final InternalQueues internalQueues;
+    private final ShardSettings settings;
     private final RetainedLocator locator;
     private final DiskSpace diskSpace = new DiskSpace();
     private volatile @Nullable Watcher watcher;
@@ -66,9 +66,9 @@ public final class Shards implements SessionOwner, RetainedSource {
             ReplicatedLog<ShardRecord> log,
             int count,
             int loops,
-            InternalQueues internalQueues,
+            ShardSettings settings,
             ShardMetrics metrics) {
-        this.internalQueues = internalQueues;
+        this.settings = settings;
         this.log = log;
         this.shards = new Shard[count];
         this.all =
@@ -113,7 +113,7 @@ public final class Shards implements SessionOwner, RetainedSource {
             TimeOfDay clock,
             ShardSettings settings,
             ShardMetrics metrics) {
-        Shards shards = new Shards(log, count, loops.size(), settings.ownQueues(), metrics);
+        Shards shards = new Shards(log, count, loops.size(), settings, metrics);
         SessionQuota sessionQuota =
                 new SessionQuota(settings.sessions(), metrics.sessionBytes, trie::routeBytes);
         RetainedSource everywhere =
@@ -175,7 +175,11 @@ public final class Shards implements SessionOwner, RetainedSource {
 
     @Override
     public boolean hasSinks() {
-        return internalQueues.hasSinks();
+        return settings.hasSinks();
+    }
+
+    public ShardFeatures features() {
+        return settings.features();
     }
 
     @Override
@@ -210,7 +214,12 @@ public final class Shards implements SessionOwner, RetainedSource {
     /** Like {@link #admin}, but completes once the shard's changes so far are committed. */
     public <T extends @Nullable Object> CompletableFuture<T> adminCommit(
             String clientId, Function<LeaderAdmin, T> task) {
-        return of(clientId).call((leader, done) -> leader.supervision().commit(task, done));
+        return adminCommit(number(clientId), task);
+    }
+
+    public <T extends @Nullable Object> CompletableFuture<T> adminCommit(
+            int number, Function<LeaderAdmin, T> task) {
+        return shards[number].call((leader, done) -> leader.supervision().commit(task, done));
     }
 
     /** Takes in the state of other brokers. */

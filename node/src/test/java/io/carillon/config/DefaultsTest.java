@@ -71,6 +71,11 @@ final class DefaultsTest {
             cluster.replicas 3
             cluster.shards 16
             cluster.size 3
+            delayed.enabled false
+            delayed.maxBytes 4294967296
+            delayed.maxBytesPerUser 268435456
+            delayed.maxDelay 4320000000
+            delayed.maxMessagesPerUser 100000
             http.bind 127.0.0.1:9464
             http.enabled true
             log.format TEXT

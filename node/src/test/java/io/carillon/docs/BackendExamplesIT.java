@@ -34,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class BackendExamplesIT {
     private static final String SUBSCRIPTIONS = "server-side-subscriptions.md";
 
+    private static final String DELAYED = "delayed-publish.md";
+
     @TempDir Path directory;
 
     private final List<RawClient> clients = new ArrayList<>();
@@ -85,16 +87,20 @@ final class BackendExamplesIT {
     private static List<String> settings() throws IOException {
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
         settings.addAll(Manual.settings(SUBSCRIPTIONS, "Subscribe all clients"));
+        settings.addAll(Manual.settings(DELAYED, "Configuration"));
         return settings;
     }
 
     private void beforeTheKill() throws IOException {
         run(SUBSCRIPTIONS, "Subscribe one client");
         connect(RawClient.durable("valve-1", MqttVersion.V5)).disconnect();
+        ctl("", "subscription", "add", "--client=lamp", "lights/#");
+        run(DELAYED, "Example");
     }
 
     private void afterTheKill() throws IOException {
         serverSideSubscriptionsDeliver();
+        assertEquals("lights/hall off", next(connect(RawClient.durable("lamp", MqttVersion.V5))));
     }
 
     private void serverSideSubscriptionsDeliver() throws IOException {

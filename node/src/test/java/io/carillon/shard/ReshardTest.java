@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.carillon.cluster.replication.raft.store.StateRows;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
 import io.carillon.shard.api.SinkSession;
@@ -159,6 +160,27 @@ class ReshardTest {
         assertEquals(
                 Collections.nCopies(DEVICES, "will=gone"),
                 received(TestClient.durable(node, "watcher")));
+    }
+
+    @Test
+    void delayedMessagesKeepTheirDueTimesAndQuotas() throws IOException {
+        node = TestNode.start(oldShards, TestNode.SETTINGS.with(DelayedPublishTest.FEATURES));
+        TestClient.durable(node, "reader").subscribe("t", QoS.AT_LEAST_ONCE).vanish();
+        for (int i = 0; i < 200; i++) {
+            DelayedPublishTest.publish(node, "ann", 60, "later");
+            DelayedPublishTest.publish(node, "user" + i, 1, "due");
+        }
+        node.shards.diskSpace().allowGrowth(false);
+        node.advanceSeconds(2);
+        assertTrue(node.metrics.outboxMessages.get() > 0);
+        reshard();
+        node.advanceSeconds(50);
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, DelayedPublishTest.publish(node, "ann", 1, "x"));
+        TestClient reader = TestClient.durable(node, "reader");
+        assertEquals(Collections.nCopies(200, "t=due"), received(reader));
+        node.advanceSeconds(10);
+        assertEquals(Collections.nCopies(200, "t=later"), received(reader));
+        assertEquals(0, node.metrics.delayedBytes.get());
     }
 
     @Test

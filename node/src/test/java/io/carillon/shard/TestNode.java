@@ -71,6 +71,7 @@ final class TestNode {
     final RecordingLoop deliveryLoop = new RecordingLoop();
     final Shards shards;
     final Router router;
+    PublishRights rights = PublishRights.UNCHANGED;
     private final int shardCount;
     private final ShardSettings settings;
 
@@ -104,14 +105,20 @@ final class TestNode {
                         RouteAnnouncer.NONE,
                         this::shardRouter,
                         null,
-                        PublishRights.UNCHANGED,
+                        (author, topic, qos, retain) ->
+                                rights.mayPublish(author, topic, qos, retain),
                         time,
                         settings,
                         metrics);
         CompletableFuture<Void> opened = shards.open();
         loops.forEach(ManualLoop::runUntilIdle);
         assertTrue(opened.isDone() && !opened.isCompletedExceptionally());
-        this.router = new Router(trie, List.of(deliveryLoop), new LocalShardDelivery(1, shards));
+        this.router =
+                new Router(
+                        trie,
+                        List.of(deliveryLoop),
+                        new LocalShardDelivery(1, shards),
+                        settings.features());
         shards.begin();
     }
 

@@ -12,10 +12,12 @@ import io.carillon.api.v1.BrowseTopicsRequest;
 import io.carillon.api.v1.ClientServiceGrpc;
 import io.carillon.api.v1.ClusterServiceGrpc;
 import io.carillon.api.v1.ConnectorServiceGrpc;
+import io.carillon.api.v1.DelayedServiceGrpc;
 import io.carillon.api.v1.DiagnosisServiceGrpc;
 import io.carillon.api.v1.GroupServiceGrpc;
 import io.carillon.api.v1.ImportServiceGrpc;
 import io.carillon.api.v1.ListDeadLettersRequest;
+import io.carillon.api.v1.ListDelayedRequest;
 import io.carillon.api.v1.ListQueueRequest;
 import io.carillon.api.v1.ListRetainedRequest;
 import io.carillon.api.v1.ListUsersRequest;
@@ -59,6 +61,7 @@ public final class Permissions {
                 MessageServiceGrpc.getListRetainedMethod(),
                 MessageServiceGrpc.getListLargestRetainedMethod(),
                 MessageServiceGrpc.getSumRetainedMethod(),
+                DelayedServiceGrpc.getListDelayedMethod(),
                 TopicServiceGrpc.getBrowseTopicsMethod(),
                 LoginServiceGrpc.getLogInMethod(),
                 LoginServiceGrpc.getLogOutMethod(),
@@ -116,6 +119,7 @@ public final class Permissions {
                 ClientServiceGrpc.getRemoveSubscriptionMethod(),
                 ClientServiceGrpc.getPurgeQueueMethod(),
                 MessageServiceGrpc.getPurgeRetainedMethod(),
+                DelayedServiceGrpc.getCancelDelayedMethod(),
                 MessageServiceGrpc.getPublishMethod(),
                 MessageServiceGrpc.getPublishBatchMethod(),
                 SinkServiceGrpc.getTestSinkMethod(),
@@ -165,6 +169,7 @@ public final class Permissions {
     public static Role of(MethodDescriptor<?, ?> method, Object request) {
         boolean payloads =
                 switch (request) {
+                    case ListDelayedRequest delayed -> delayed.getPayloads();
                     case ListQueueRequest queue -> queue.getPayloads();
                     case ListDeadLettersRequest letters -> letters.getPayloads();
                     case ListRetainedRequest retained -> retained.getPayloads();

@@ -31,6 +31,8 @@ final class PlainRoutes {
                             "retained/{topic}",
                             "MessageService/Publish",
                             Form.DELETE_RETAINED),
+                    query(GET, "delayed", "DelayedService/ListDelayed"),
+                    query(DELETE, "delayed/{id}", "DelayedService/CancelDelayed"),
                     query(GET, "topics", "TopicService/BrowseTopics"),
                     query(GET, "clients", "ClientService/ListClients"),
                     query(GET, "clients/{clientId}", "ClientService/GetClient"),

@@ -14,6 +14,7 @@ import java.util.Optional;
 final class MessageExplanation {
     private static final List<String> CHECKS =
             List.of(
+                    "feature",
                     "authentication",
                     "authorization",
                     "filter",

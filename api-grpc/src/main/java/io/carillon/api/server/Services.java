@@ -36,6 +36,7 @@ record Services(
                         new MaintenanceApi(nodes),
                         new ClientApi(nodes),
                         new MessageApi(nodes, control),
+                        new DelayedApi(nodes),
                         new TopicApi(nodes, control),
                         new LoginApi(sessions),
                         new DiagnosisApi(nodes),

@@ -58,6 +58,20 @@ record ExplainedMessage(
                 request.getExpiry().getSeconds());
     }
 
+    /** The same message under the topic that subscribers see. */
+    ExplainedMessage withTopic(Topic topic) {
+        return new ExplainedMessage(
+                clientId,
+                publisher,
+                new Publish(
+                        Message.of(topic, packet.message().payload()),
+                        qos(),
+                        false,
+                        false,
+                        packet.packetId()),
+                expirySeconds);
+    }
+
     Topic topic() {
         return packet.message().topic();
     }

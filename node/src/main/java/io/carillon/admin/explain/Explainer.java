@@ -67,13 +67,18 @@ public final class Explainer {
      * @throws Refused if there can't be such a message, or a loop does not answer
      */
     public MessagePath follow(ExplainRequest request) throws Refused {
-        ExplainedMessage asked = ExplainedMessage.of(request);
+        ExplainedMessage sent = ExplainedMessage.of(request);
+        ExplainedMessage asked =
+                sent.withTopic(shards.features().delayed().finalTopic(sent.topic()));
         Match match = trie.match(asked.topic());
         MessagePath.Builder path = MessagePath.newBuilder();
         routes.add(match, path);
         Steps steps = new Steps(node);
         publisher(asked, steps, path);
         receiver(asked, steps, path);
+        if (path.getLeadsShard()) { // so that only one node adds them
+            new FeatureSteps(shards.features(), steps).add(sent.topic());
+        }
         return path.addAllSteps(steps.all()).build();
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 final class Steps {
     /** The checks, by the names of the API. */
     enum Check {
+        FEATURE("feature"),
         AUTHENTICATION("authentication"),
         AUTHORIZATION("authorization"),
         FILTER("filter"),

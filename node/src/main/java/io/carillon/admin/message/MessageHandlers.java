@@ -22,6 +22,7 @@ public record MessageHandlers(
         handlers.on(
                 FindSubscriptions.class,
                 new SubscriptionSearch(node, trie.directory(), shards, led)::find);
+        new DelayedHandlers(shards, led).register(handlers);
         handlers.on(ListRetainedRequest.class, new RetainedPages(shards, led)::read);
         handlers.on(ReadRetained.class, new RetainedSlices(shards, receipts)::read);
         handlers.on(

@@ -70,7 +70,8 @@ public final class Publishing {
     /** Validates and routes a message without waiting for the disk. */
     Pending start(PublishRequest request, Permit permit) throws Refused {
         Publication publication = permit.grant(message(request), qos(request), request.getRetain());
-        Match match = trie.match(publication.message().topic());
+        Match match =
+                trie.match(shards.features().delayed().finalTopic(publication.message().topic()));
         CompletableFuture<ReasonCode> stored = new CompletableFuture<>();
         boolean awaited = publication.qos().acknowledged();
         ReasonCode outcome =
@@ -88,6 +89,10 @@ public final class Publishing {
             throw new Refused(
                     Code.INVALID_ARGUMENT,
                     "topics under $SYS are reserved for the broker; choose another");
+        }
+        String invalidDelay = shards.features().delayed().rejection(topic);
+        if (invalidDelay != null) {
+            throw new Refused(Code.INVALID_ARGUMENT, invalidDelay);
         }
         boolean deletesRetained = request.getRetain() && request.getPayload().isEmpty();
         if (!deletesRetained && !poisonTopics.admit(topic, null)) {
@@ -154,7 +159,7 @@ public final class Publishing {
         if (outcome == ReasonCode.QUOTA_EXCEEDED || outcome == Receipt.SINK_FULL) {
             throw new Refused(
                     Code.RESOURCE_EXHAUSTED,
-                    "a full queue rejected the message, or the limit of retained messages is reached; other"
+                    "a full queue rejected the message, or the limit of retained or delayed messages is reached; other"
                             + " subscribers may have received it");
         }
         if (outcome.isError()) {

@@ -192,6 +192,14 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
             return;
         }
         Will will = asked.will();
+        String invalidDelay =
+                will == null
+                        ? null
+                        : broker.features().shards().delayed().rejection(will.message().topic());
+        if (invalidDelay != null) {
+            connection.close(ReasonCode.TOPIC_NAME_INVALID, "will: " + invalidDelay);
+            return;
+        }
         if (will != null
                 && !PublishPermission.toPublish(
                         broker.access(),

@@ -2,6 +2,7 @@ package io.carillon.net.connection;
 
 import io.carillon.auth.acl.FilterTemplate;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.shard.api.ShardFeatures;
 import java.util.List;
 
 /**
@@ -9,6 +10,8 @@ import java.util.List;
  *
  * @param autoSubscribe the filters to which the broker subscribes each client
  */
-public record ClientFeatures(List<FilterTemplate> autoSubscribe, QoS autoSubscribeQos) {
-    public static final ClientFeatures NONE = new ClientFeatures(List.of(), QoS.AT_MOST_ONCE);
+public record ClientFeatures(
+        List<FilterTemplate> autoSubscribe, QoS autoSubscribeQos, ShardFeatures shards) {
+    public static final ClientFeatures NONE =
+            new ClientFeatures(List.of(), QoS.AT_MOST_ONCE, ShardFeatures.NONE);
 }

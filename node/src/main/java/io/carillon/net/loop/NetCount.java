@@ -30,6 +30,7 @@ public enum NetCount {
     /** Of clients whose session ends with the connection, and which have as many as they may. */
     SUBSCRIPTIONS_TOO_MANY,
     AUTO_SUBSCRIPTIONS,
+    DELAYS_INVALID,
     DROPPED_QUEUE_FULL,
     DROPPED_EXPIRED,
     DROPPED_TOO_LARGE,

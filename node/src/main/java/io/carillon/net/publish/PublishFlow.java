@@ -21,6 +21,7 @@ import io.carillon.net.subscribe.SessionLink;
 import io.carillon.net.subscribe.TransientLink;
 import io.carillon.session.DropRecord;
 import io.carillon.session.ProtocolViolation;
+import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.Match;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class PublishFlow implements AckQueue.Sink {
     private final ReceiveQuota quota;
     private final PublishRoutes routes;
     private final AckQueue acks;
+    private final DelaySettings delays;
     private final @Nullable PublishThrottle throttle;
 
     private boolean refusalLogged;
@@ -68,6 +70,7 @@ public final class PublishFlow implements AckQueue.Sink {
         this.client = client;
         this.session = session;
         this.quota = quota;
+        this.delays = broker.features().shards().delayed();
 
         this.routes = new PublishRoutes(broker.access());
         this.acks =
@@ -85,13 +88,18 @@ public final class PublishFlow implements AckQueue.Sink {
         }
         Publish packet = connection.timed(received);
         check(packet);
+        String invalidDelay = delays.rejection(packet.message().topic());
+        if (invalidDelay != null) {
+            rejectDelay(packet, invalidDelay);
+            return;
+        }
         PublishRoute route = routes.of(packet.message().topic());
         if (!route.allows(packet.qos(), packet.retain(), broker.access(), client.identity())) {
             refuse(packet);
             return;
         }
         if (!broker.poisonTopics().admit(packet.message().topic(), client.id())) {
-            rejectTopic(packet);
+            rejectTopic(packet, PoisonTopics.REJECTION);
             return;
         }
         // [MQTT-3.3.4-1] [MQTT3-3.3.4-1]
@@ -164,7 +172,11 @@ public final class PublishFlow implements AckQueue.Sink {
                 client.id(),
                 client.attachment(),
                 null,
-                packet.retain() || broker.sessions().hasSinks() ? client.principal() : null);
+                packet.retain()
+                                || broker.sessions().hasSinks()
+                                || delays.appliesTo(packet.message().topic())
+                        ? client.principal()
+                        : null);
     }
 
     private Match match(PublishRoute route) {
@@ -172,13 +184,27 @@ public final class PublishFlow implements AckQueue.Sink {
     }
 
     /** MQTT 3 has no negative acknowledgement, so its connection is closed, as Mosquitto does. */
-    private void rejectTopic(Publish packet) {
+    private void rejectTopic(Publish packet, String cause) {
         if (!client.isV5()) {
-            throw new ProtocolViolation(ReasonCode.TOPIC_NAME_INVALID, PoisonTopics.REJECTION);
+            throw new ProtocolViolation(ReasonCode.TOPIC_NAME_INVALID, cause);
         }
         if (packet.qos().acknowledged()) {
             quota.take();
             acks.answer(packet.packetId(), packet.qos(), ReasonCode.TOPIC_NAME_INVALID);
+        }
+    }
+
+    private void rejectDelay(Publish packet, String cause) {
+        connection.count(NetCount.DELAYS_INVALID);
+        rejectTopic(packet, cause);
+        if (!failureLogged) {
+            failureLogged = true;
+            LOG.info(
+                    "client {} at {} cannot publish to {}: {} (logged once per connection)",
+                    client.id(),
+                    connection.address(),
+                    packet.message().topic(),
+                    cause);
         }
     }
 

@@ -143,7 +143,8 @@ public final class PeerPublishReceiver {
                 share.done(late ? ReasonCode.SESSION_TAKEN_OVER : ReasonCode.SUCCESS);
             }
             case Purpose.Member member -> members.deliver(publication, member, share);
-            case Purpose.Retaining _ -> throw new IllegalArgumentException("only shards retain");
+            case Purpose.Retaining _, Purpose.Delaying _ ->
+                    throw new IllegalArgumentException("only shards store");
         }
     }
 

@@ -22,6 +22,7 @@ import io.carillon.record.SelectedMember.OnNode;
 import io.carillon.session.DropHistory;
 import io.carillon.session.DropRecord;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage.Purpose;
@@ -161,15 +162,27 @@ public final class PublishDispatcher implements ShardDelivery {
     @Override
     public void retain(Publication publication, @Nullable PublishReceipt receipt) {
         Receipt whole = receipt == null ? null : retained.count(receipt.share());
-        loop.execute(() -> dispatchRetained(publication, whole));
+        loop.execute(
+                () -> dispatchOne(publication, retainingStream(publication), RETAINING, whole));
     }
 
-    private void dispatchRetained(Publication publication, @Nullable Receipt whole) {
+    @Override
+    public void delay(Publication publication, @Nullable Receipt receipt) {
+        int shard = shards.number(DelaySettings.ownerOf(publication));
+        loop.execute(
+                () -> dispatchOne(publication, toShard(shard), new Purpose.Delaying(), receipt));
+    }
+
+    private void dispatchOne(
+            Publication publication,
+            DeliveryStream stream,
+            Purpose purpose,
+            @Nullable Receipt whole) {
         if (whole != null && isOverBudget()) {
             whole.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
             return;
         }
-        submit(publication, retainingStream(publication), RETAINING, whole);
+        submit(publication, stream, purpose, whole);
         sender.flush();
     }
 

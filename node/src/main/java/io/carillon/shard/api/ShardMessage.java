@@ -33,6 +33,9 @@ public record ShardMessage(Publication publication, Purpose purpose, @Nullable O
 
         /** It becomes the retained message of its topic, or clears it. */
         record Retaining() implements Purpose {}
+
+        /** It is stored until its delay has passed. Needs feature level 2. */
+        record Delaying() implements Purpose {}
     }
 
     /**

@@ -58,6 +58,13 @@ public final class ShardMetrics {
     /** Shards that are led here. */
     public final AtomicInteger shardsLed = new AtomicInteger();
 
+    public final AtomicLong outboxMessages = new AtomicLong();
+    public final AtomicLong delayedMessages = new AtomicLong();
+    public final AtomicLong delayedBytes = new AtomicLong();
+    public final LongAdder delayedPublished = new LongAdder();
+    public final LongAdder delayedOverLimit = new LongAdder();
+    public final LongAdder delayedNotAuthorized = new LongAdder();
+
     public final AtomicLong retainedMessages = new AtomicLong();
     public final AtomicLong retainedBytes = new AtomicLong();
 

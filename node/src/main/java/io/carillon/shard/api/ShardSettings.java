@@ -1,5 +1,6 @@
 package io.carillon.shard.api;
 
+import io.carillon.mqtt.packet.Topic;
 import io.carillon.session.QueueLimits;
 import java.util.Map;
 
@@ -30,7 +31,33 @@ public record ShardSettings(
         long reattachMillis,
         InternalQueues ownQueues,
         long memoryBytesMax,
-        SessionLimits sessions) {
+        SessionLimits sessions,
+        ShardFeatures features) {
+    /** Without opt-in features. */
+    public ShardSettings(
+            QueueLimits queue,
+            boolean qos0WhileOffline,
+            int subscriptionsMax,
+            long retainedMessagesMax,
+            long retainedBytesMax,
+            int waitingMax,
+            long reattachMillis,
+            InternalQueues ownQueues,
+            long memoryBytesMax,
+            SessionLimits sessions) {
+        this(
+                queue,
+                qos0WhileOffline,
+                subscriptionsMax,
+                retainedMessagesMax,
+                retainedBytesMax,
+                waitingMax,
+                reattachMillis,
+                ownQueues,
+                memoryBytesMax,
+                sessions,
+                ShardFeatures.NONE);
+    }
 
     /** The same limits for all clients. */
     public ShardSettings(
@@ -92,5 +119,25 @@ public record ShardSettings(
     /** True if another node may lead a shard next, and connections outlive their leader. */
     public boolean isClustered() {
         return reattachMillis > 0;
+    }
+
+    public ShardSettings with(ShardFeatures enabled) {
+        return new ShardSettings(
+                queue,
+                qos0WhileOffline,
+                subscriptionsMax,
+                retainedMessagesMax,
+                retainedBytesMax,
+                waitingMax,
+                reattachMillis,
+                ownQueues,
+                memoryBytesMax,
+                sessions,
+                enabled);
+    }
+
+    /** Whether a message's publisher must be known beyond routing. */
+    public boolean needsPrincipal(Topic topic, boolean retain) {
+        return retain || hasSinks() || features.delayed().appliesTo(topic);
     }
 }

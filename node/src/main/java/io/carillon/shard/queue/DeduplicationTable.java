@@ -6,6 +6,7 @@ import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.OriginForgotten;
 import io.carillon.record.ShardRecord.Received;
+import io.carillon.record.ShardRecord.RowChange;
 import io.carillon.record.TakenNumbers;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.state.ShardContext;
@@ -129,6 +130,14 @@ public final class DeduplicationTable {
                 && (sequence == null || sequence.session() < 0)
                 && taken(new PublishSource(connection.session(), RETAINED)).newest()
                         > connection.number();
+    }
+
+    /** Like {@link #takes}, for a message that is stored outside the queues. */
+    public RowChange row(PublishSequence sequence) {
+        return new RowChange(
+                Spaces.ORIGINS,
+                Keys.origin(shard.number(), sequence.session(), null),
+                Rows.encode(new DeduplicationRow(takes(sequence, null).taken(), shard.now())));
     }
 
     /** A retained message is taken: what is to be recorded with it. */

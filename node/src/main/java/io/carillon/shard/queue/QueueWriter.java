@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Puts publications into the queues of durable sessions: one record for all of a turn. */
@@ -317,6 +318,22 @@ public final class QueueWriter {
         shard.metrics().duplicates.increment();
         tell(receipt, ReasonCode.SUCCESS);
         return true;
+    }
+
+    /** Stores a publication outside the queues, with the same deduplication and backpressure. */
+    public void storeWith(
+            Function<Publication, ReasonCode> store,
+            Publication publication,
+            @Nullable Receipt receipt) {
+        if (isKnown(publication, null, receipt)) {
+            return;
+        }
+        if (!hasRoom()) {
+            shard.metrics().refused.increment();
+            done(receipt, shard.journal().failure());
+            return;
+        }
+        tell(receipt, store.apply(publication));
     }
 
     /** True unless the disk is nearly full, or too much waits for it. */

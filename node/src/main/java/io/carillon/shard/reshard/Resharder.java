@@ -69,6 +69,7 @@ public final class Resharder {
     private final BroadcastCopier broadcasts;
     private final EvictedCopier evicted;
     private final MetadataResharder metadata;
+    private final FeatureCopier features;
     private final Totals[] retained;
 
     private Resharder(
@@ -84,6 +85,7 @@ public final class Resharder {
         broadcasts = new BroadcastCopier(target, scratch, queues, qos0WhileOffline);
         evicted = new EvictedCopier(target, scratch, sessions, broadcasts, oldShards);
         metadata = new MetadataResharder(shards, sessions::shardOf);
+        features = new FeatureCopier(target, sessions);
         retained = new Totals[shards];
         Arrays.fill(retained, Totals.NONE);
     }
@@ -139,6 +141,8 @@ public final class Resharder {
             case BLOCK -> queues.rememberBlock(key, value);
             case INBOUND -> exchanges.rememberPublisher(key);
             case RETAINED -> copyRetained(Rows.decodeRetained(value));
+            case DELAYED -> features.copyDelayed(key, value);
+            case OUTBOX -> features.copyOutbox(value);
             case METADATA -> metadata.add(key, value, target.batch());
             case UNKNOWN ->
                     throw new StorageException(

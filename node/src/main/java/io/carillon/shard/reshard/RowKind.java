@@ -3,6 +3,7 @@ package io.carillon.shard.reshard;
 import io.carillon.metadata.store.MetadataLayout;
 import io.carillon.metadata.store.MetadataResharder;
 import io.carillon.shard.store.EvictedKeys;
+import io.carillon.shard.store.FeatureKeys;
 import io.carillon.shard.store.Keys;
 import io.carillon.storage.Space;
 import java.nio.ByteBuffer;
@@ -23,6 +24,8 @@ enum RowKind {
     EVICTED_TOTALS,
     BROADCAST,
     BROADCAST_PROGRESS,
+    DELAYED,
+    OUTBOX,
     /** Counters, totals and indexes, which follow from the other rows. */
     DERIVED,
     UNKNOWN;
@@ -54,6 +57,9 @@ enum RowKind {
         if (MetadataLayout.owns(key)) {
             return METADATA.onlyIf(MetadataResharder.knows(key));
         }
+        if (FeatureKeys.kindOf(key) != 0) {
+            return ofFeature(key);
+        }
         return switch (EvictedKeys.kindOf(key)) {
             case EvictedKeys.SESSION -> EVICTED_SESSION;
             case EvictedKeys.TOTALS -> EVICTED_TOTALS;
@@ -61,6 +67,20 @@ enum RowKind {
             case EvictedKeys.PROGRESS -> BROADCAST_PROGRESS;
             case EvictedKeys.FILTER, EvictedKeys.PAGE, EvictedKeys.EXPIRY -> DERIVED;
             default -> DERIVED.onlyIf(key.length == 2 || Arrays.equals(key, Keys.blockMark(shard)));
+        };
+    }
+
+    private static RowKind ofFeature(byte[] key) {
+        return switch (FeatureKeys.kindOf(key)) {
+            case FeatureKeys.DELAYED -> DELAYED;
+            case FeatureKeys.OUTBOX -> OUTBOX;
+            case FeatureKeys.DELAYED_COUNT,
+                    FeatureKeys.DELAYED_TOTALS,
+                    FeatureKeys.DELAYED_USER,
+                    FeatureKeys.OUTBOX_HEAD,
+                    FeatureKeys.OUTBOX_END ->
+                    DERIVED;
+            default -> UNKNOWN;
         };
     }
 

@@ -20,6 +20,10 @@ public final class Keys {
         return (long) shard << COUNT_BITS | count & COUNT_MASK;
     }
 
+    public static int shardOf(long number) {
+        return (int) (number >>> COUNT_BITS);
+    }
+
     /** The first number behind those of a shard. */
     static long behind(int shard) {
         return number(shard + 1, 0);

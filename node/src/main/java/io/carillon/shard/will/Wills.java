@@ -85,7 +85,9 @@ public final class Wills {
                         row.clientId(),
                         0,
                         sequence(row),
-                        will.retain() || shard.settings().hasSinks() ? row.principal() : null);
+                        shard.settings().needsPrincipal(will.message().topic(), will.retain())
+                                ? row.principal()
+                                : null);
         shard.publisher().get().publish(publication, selection, shard.receipt(_ -> forget(row)));
     }
 
@@ -94,7 +96,7 @@ public final class Wills {
         return shard.rights()
                 .mayPublish(
                         new Author(row.clientId(), row.principal()),
-                        will.message().topic(),
+                        shard.settings().features().delayed().finalTopic(will.message().topic()),
                         will.qos(),
                         will.retain());
     }

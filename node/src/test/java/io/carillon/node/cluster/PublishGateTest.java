@@ -53,6 +53,9 @@ class PublishGateTest {
     /** All subscribers are at an event loop. */
     private static final class Nowhere implements ShardDelivery {
         @Override
+        public void delay(Publication publication, Receipt receipt) {}
+
+        @Override
         public SelectedMember locate(String sharedFilter, Subscriber member) {
             return new SelectedMember.OnNode(sharedFilter, -1);
         }

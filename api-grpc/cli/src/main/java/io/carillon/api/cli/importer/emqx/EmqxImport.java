@@ -61,7 +61,11 @@ public final class EmqxImport {
                         "anonymous clients",
                         "are accepted only from this host and only if no authentication is configured; their user"
                                 + " names are ignored: see auth.allowAnonymous");
-        plan.findings().changed("default", "$delayed/ and $exclusive/", "are ordinary topics here");
+        plan.findings()
+                .changed(
+                        "default",
+                        "$delayed/ and $exclusive/",
+                        "are ordinary topics here; set delayed.enabled for delayed publish");
         plan.findings()
                 .leftOut(
                         "state",

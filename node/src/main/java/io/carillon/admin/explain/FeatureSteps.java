@@ -1,0 +1,35 @@
+package io.carillon.admin.explain;
+
+import io.carillon.admin.explain.Steps.Check;
+import io.carillon.mqtt.packet.DelayedTopic;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.shard.api.ShardFeatures;
+
+/** Explains what the opt-in features do with a topic. */
+record FeatureSteps(ShardFeatures features, Steps steps) {
+    void add(Topic topic) {
+        if (DelayedTopic.hasPrefix(topic)) {
+            delayed(topic);
+        }
+    }
+
+    private void delayed(Topic topic) {
+        String rejection = features.delayed().rejection(topic);
+        DelayedTopic delayed = DelayedTopic.parse(topic);
+        if (rejection != null) {
+            steps.stops(Check.FEATURE, rejection, "Correct the topic or the configuration");
+        } else if (delayed != null && features.delayed().enabled()) {
+            steps.changes(
+                    Check.FEATURE,
+                    "the message is published to "
+                            + delayed.target()
+                            + " after "
+                            + delayed.seconds()
+                            + " seconds",
+                    "See the pending messages: carillonctl delayed list");
+        } else {
+            steps.passes(
+                    Check.FEATURE, "this is an ordinary topic, because delayed.enabled is false");
+        }
+    }
+}

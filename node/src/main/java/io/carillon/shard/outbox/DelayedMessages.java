@@ -1,0 +1,191 @@
+package io.carillon.shard.outbox;
+
+import io.carillon.mqtt.packet.DelayedTopic;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.Author;
+import io.carillon.record.PendingMessage;
+import io.carillon.record.PublishSequence;
+import io.carillon.record.ShardRecord;
+import io.carillon.record.ShardRecord.RowChange;
+import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.queue.DeduplicationTable;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.FeatureKeys;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.storage.Cursor;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a shard's delayed messages on disk, sorted by due time, and moves them to the outbox when
+ * they are due. On the shard's loop.
+ */
+public final class DelayedMessages {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    /** A message that is not due yet, or waits for the outbox. */
+    public record Entry(DelayedId id, PendingMessage row) {}
+
+    private final ShardContext shard;
+    private final ShardOutbox outbox;
+    private final DeduplicationTable deduplication;
+    private final DelayedQuota quota;
+    private final FeatureKeys keys;
+    private long count;
+
+    /** No message sorts before this one, so reads skip the tombstones of published ones. */
+    private DelayedId first = DelayedId.FIRST;
+
+    public DelayedMessages(
+            ShardContext shard, ShardOutbox outbox, DeduplicationTable deduplication) {
+        this.shard = shard;
+        this.outbox = outbox;
+        this.deduplication = deduplication;
+        this.keys = new FeatureKeys(shard.number());
+        this.count = keys.number(shard.store(), FeatureKeys.DELAYED_COUNT);
+        this.quota = new DelayedQuota(shard);
+    }
+
+    /** The leadership is over. */
+    public void forget() {
+        quota.forget();
+    }
+
+    /** Appends a message that is no duplicate. Returns the outcome for its publisher. */
+    public ReasonCode add(Publication publication) {
+        DelayedTopic topic = DelayedTopic.parse(publication.message().topic());
+        if (topic == null) {
+            return ReasonCode.TOPIC_NAME_INVALID;
+        }
+        PendingMessage row = pending(publication, topic);
+        if (!quota.admits(row)) {
+            shard.metrics().delayedOverLimit.increment();
+            return ReasonCode.QUOTA_EXCEEDED;
+        }
+        DelayedId id =
+                new DelayedId(
+                        shard.now() + topic.seconds() * 1_000L,
+                        Keys.number(shard.number(), ++count));
+        List<RowChange> rows = new ArrayList<>();
+        rows.add(FeatureKeys.change(id.key(keys), row.encode()));
+        rows.add(keys.putNumber(FeatureKeys.DELAYED_COUNT, count));
+        PublishSequence sequence = publication.sequence();
+        if (sequence != null) {
+            rows.add(deduplication.row(sequence));
+        }
+        quota.count(
+                1,
+                List.of(row),
+                rows,
+                () -> shard.journal().append(new ShardRecord.RowsChanged(rows)));
+        if (id.dueMillis() < first.dueMillis()) {
+            first = id;
+        }
+        return ReasonCode.SUCCESS;
+    }
+
+    /** The Message Expiry Interval starts when the message is due, as for a will. */
+    private static PendingMessage pending(Publication publication, DelayedTopic topic) {
+        Message sent = publication.message();
+        long expiry =
+                sent.expiresAtMillis() == Message.NEVER
+                        ? Message.NEVER
+                        : sent.expiresAtMillis() + topic.seconds() * 1_000L;
+        return new PendingMessage(
+                DelaySettings.ownerOf(publication),
+                0,
+                new Message(topic.target(), sent.payload(), sent.properties(), expiry),
+                publication.qos(),
+                publication.retain(),
+                publication.author());
+    }
+
+    /** Moves one batch of due messages, unless the outbox has enough to do. */
+    public void releaseDue() {
+        if (quota.isEmpty()
+                || outbox.size() > ShardOutbox.BATCH_MAX
+                || !isDue(first)
+                || !shard.journal().takesMore()) {
+            return;
+        }
+        List<Entry> page = page(first);
+        List<Entry> due = page.stream().takeWhile(entry -> isDue(entry.id())).toList();
+        if (!due.isEmpty()) {
+            List<PendingMessage> allowed =
+                    due.stream().map(Entry::row).filter(this::isAuthorized).toList();
+            remove(due, allowed);
+            shard.metrics().delayedPublished.add(allowed.size());
+            shard.metrics().delayedNotAuthorized.add(due.size() - allowed.size());
+            first = due.getLast().id();
+            shard.onceStored(this::releaseDue);
+        }
+        if (due.size() < page.size()) {
+            first = page.get(due.size()).id();
+        }
+    }
+
+    private boolean isDue(DelayedId id) {
+        return id.dueMillis() <= shard.clock().earliestMillis();
+    }
+
+    private boolean isAuthorized(PendingMessage row) {
+        Author author = row.author();
+        if (author == null
+                || shard.rights()
+                        .mayPublish(author, row.message().topic(), row.qos(), row.retain())) {
+            return true;
+        }
+        LOG.info(
+                "dropping a delayed message of client {}: it may no longer publish to {}",
+                author.clientId(),
+                row.message().topic());
+        return false;
+    }
+
+    private void remove(List<Entry> entries, List<PendingMessage> publish) {
+        List<RowChange> rows = new ArrayList<>();
+        entries.forEach(entry -> rows.add(FeatureKeys.change(entry.id().key(keys), null)));
+        quota.count(
+                -1,
+                entries.stream().map(Entry::row).toList(),
+                rows,
+                () -> outbox.add(publish, rows));
+    }
+
+    /** False if it is unknown, or already being published. */
+    public boolean cancel(DelayedId id) {
+        shard.journal().requireRoom();
+        shard.journal().flush();
+        byte[] row = shard.store().get(Spaces.COUNTERS, id.key(keys));
+        if (row != null) {
+            remove(List.of(new Entry(id, PendingMessage.decode(row))), List.of());
+        }
+        return row != null;
+    }
+
+    /** The next few messages from an ID on; empty at the end. */
+    public List<Entry> page(DelayedId from) {
+        List<Entry> entries = new ArrayList<>();
+        shard.journal().flush();
+        byte[] start = (from.dueMillis() < first.dueMillis() ? first : from).key(keys);
+        try (Cursor cursor =
+                shard.store().cursor(Spaces.COUNTERS, start, keys.end(FeatureKeys.DELAYED))) {
+            long bytes = 0;
+            for (boolean more = cursor.seek(start);
+                    more
+                            && entries.size() < ShardOutbox.BATCH_MAX
+                            && bytes < ShardOutbox.BATCH_BYTES;
+                    more = cursor.next()) {
+                byte[] row = cursor.value();
+                entries.add(new Entry(DelayedId.ofKey(cursor.key()), PendingMessage.decode(row)));
+                bytes += row.length;
+            }
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,239 @@
+package io.carillon.shard.outbox;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.Author;
+import io.carillon.record.PendingMessage;
+import io.carillon.record.PublishSequence;
+import io.carillon.record.ShardRecord;
+import io.carillon.record.ShardRecord.RowChange;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.FeatureKeys;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.shard.will.Wills;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A transactional outbox: messages are stored in one record with their cause, published in order,
+ * and deleted once all receivers have stored them. Each keeps its sequence number across leaders,
+ * so receivers drop repetitions. On the shard's loop.
+ */
+public final class ShardOutbox {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    /** Receivers of shared subscriptions distinguish only the last 64 numbers. */
+    static final int BATCH_MAX = 64;
+
+    static final long BATCH_BYTES = 256 * 1024;
+    private static final int BACKOFF_TICKS_MAX = 60;
+
+    private final ShardContext shard;
+    private final FeatureKeys keys;
+    private final ArrayDeque<Entry> batch = new ArrayDeque<>();
+    private final long inheritedEnd;
+    private @Nullable Runnable onProgress;
+    private long head;
+    private long end;
+    private long durableEnd;
+    private int unanswered;
+    private int renumberings;
+    private int backoffTicks;
+    private int ticksToRetry;
+
+    private static final class Entry {
+        final long position;
+        PendingMessage row;
+        ReasonCode outcome = ReasonCode.UNSPECIFIED_ERROR;
+
+        Entry(long position, PendingMessage row) {
+            this.position = position;
+            this.row = row;
+        }
+
+        /** A subscriber's full queue drops the message by its own policy. */
+        boolean isDone() {
+            return !outcome.isError() || outcome == ReasonCode.QUOTA_EXCEEDED;
+        }
+    }
+
+    public ShardOutbox(ShardContext shard) {
+        this.shard = shard;
+        this.keys = new FeatureKeys(shard.number());
+        this.head = keys.number(shard.store(), FeatureKeys.OUTBOX_HEAD);
+        this.end = keys.number(shard.store(), FeatureKeys.OUTBOX_END);
+        this.durableEnd = end;
+        this.inheritedEnd = end;
+        shard.metrics().outboxMessages.addAndGet(size());
+    }
+
+    /** Starts publishing. The task runs whenever messages have left. */
+    public void begin(Runnable progress) {
+        onProgress = progress;
+        advance();
+    }
+
+    /** The leadership is over. */
+    public void forget() {
+        shard.metrics().outboxMessages.addAndGet(-size());
+    }
+
+    long size() {
+        return end - head;
+    }
+
+    /** Appends messages and the changes that cause them as one record. */
+    void add(List<PendingMessage> messages, List<RowChange> cause) {
+        List<RowChange> rows = new ArrayList<>(cause);
+        for (int i = 0; i < messages.size(); i++) {
+            rows.add(
+                    FeatureKeys.change(
+                            key(end + i), messages.get(i).withOrigin(origin(0)).encode()));
+        }
+        long newEnd = end + messages.size();
+        rows.add(keys.putNumber(FeatureKeys.OUTBOX_END, newEnd));
+        shard.journal().append(new ShardRecord.RowsChanged(rows));
+        end = newEnd;
+        shard.metrics().outboxMessages.addAndGet(messages.size());
+        shard.journal()
+                .whenDurable(
+                        () -> {
+                            durableEnd = newEnd;
+                            shard.later(this::advance);
+                        });
+    }
+
+    /** Called about once a second. */
+    public void tick() {
+        ticksToRetry = Math.max(0, ticksToRetry - 1);
+        advance();
+    }
+
+    private void advance() {
+        Runnable progress = onProgress;
+        if (progress == null
+                || head == durableEnd
+                || unanswered > 0
+                || !shard.journal().takesMore()) {
+            return;
+        }
+        deleteDone();
+        if (batch.isEmpty()) {
+            backoffTicks = 0;
+            ticksToRetry = 0;
+            batch.addAll(readBatch());
+            batch.forEach(this::publish);
+            progress.run();
+        } else if (ticksToRetry == 0) {
+            retry();
+        }
+    }
+
+    private void deleteDone() {
+        List<RowChange> rows = new ArrayList<>();
+        batch.stream()
+                .takeWhile(Entry::isDone)
+                .forEach(entry -> rows.add(FeatureKeys.change(key(entry.position), null)));
+        int count = rows.size();
+        if (count > 0) {
+            rows.add(keys.putNumber(FeatureKeys.OUTBOX_HEAD, head + count));
+            shard.journal().append(new ShardRecord.RowsChanged(rows));
+            head += count;
+            batch.removeIf(entry -> entry.position < head);
+            shard.metrics().outboxMessages.addAndGet(-count);
+        }
+    }
+
+    private List<Entry> readBatch() {
+        List<Entry> entries = new ArrayList<>();
+        long bytes = 0;
+        for (long at = head;
+                at < Math.min(durableEnd, head + BATCH_MAX) && bytes < BATCH_BYTES;
+                at++) {
+            byte[] row =
+                    Objects.requireNonNull(
+                            shard.store().get(Spaces.COUNTERS, key(at)), "missing outbox row");
+            entries.add(new Entry(at, PendingMessage.decode(row)));
+            bytes += row.length;
+        }
+        return entries;
+    }
+
+    private void retry() {
+        List<Entry> failed = batch.stream().filter(entry -> !entry.isDone()).toList();
+        if (failed.stream().allMatch(entry -> entry.outcome == Receipt.SINK_FULL)) {
+            ticksToRetry = 1;
+            failed.forEach(
+                    entry ->
+                            shard.publisher()
+                                    .get()
+                                    .retry(publication(entry, true), receipt(entry)));
+            return;
+        }
+        backoffTicks = Math.clamp(2L * backoffTicks, 1, BACKOFF_TICKS_MAX);
+        ticksToRetry = backoffTicks;
+        LOG.warn(
+                "shard {}: a subscriber's shard did not store a message of the broker ({}); retrying. Check disk space and carillonctl cluster status",
+                shard.number(),
+                failed.getFirst().outcome);
+        // A receiver that has a later number would take the retry for a duplicate.
+        long origin = origin(++renumberings);
+        batch.forEach(entry -> entry.row = entry.row.withOrigin(origin));
+        shard.journal()
+                .append(
+                        new ShardRecord.RowsChanged(
+                                batch.stream()
+                                        .map(
+                                                entry ->
+                                                        FeatureKeys.change(
+                                                                key(entry.position),
+                                                                entry.row.encode()))
+                                        .toList()));
+        batch.forEach(this::publish);
+    }
+
+    private void publish(Entry entry) {
+        shard.publisher()
+                .get()
+                .publish(publication(entry, entry.position < inheritedEnd), receipt(entry));
+    }
+
+    private Receipt receipt(Entry entry) {
+        unanswered++;
+        return shard.receipt(
+                outcome -> {
+                    entry.outcome = outcome;
+                    unanswered--;
+                    advance();
+                });
+    }
+
+    private static Publication publication(Entry entry, boolean repeat) {
+        PendingMessage row = entry.row;
+        Author author = row.author();
+        return new Publication(
+                row.message(),
+                row.qos(),
+                row.retain(),
+                author == null ? null : author.clientId(),
+                0,
+                new PublishSequence(row.origin(), entry.position + 1, repeat),
+                author == null ? null : author.principal());
+    }
+
+    /** Differs per leadership, because a recovery can take positions back. */
+    private long origin(int variant) {
+        return Wills.originOf(~shard.number(), shard.journal().firstAttachment() + variant);
+    }
+
+    private byte[] key(long position) {
+        return keys.key(FeatureKeys.OUTBOX, Keys.of(position));
+    }
+}

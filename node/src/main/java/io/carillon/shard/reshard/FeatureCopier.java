@@ -1,0 +1,58 @@
+package io.carillon.shard.reshard;
+
+import io.carillon.record.PendingMessage;
+import io.carillon.record.Rows;
+import io.carillon.record.ShardRecord.Totals;
+import io.carillon.shard.outbox.DelayedId;
+import io.carillon.shard.store.FeatureKeys;
+import io.carillon.shard.store.Keys;
+import io.carillon.shard.store.Spaces;
+import io.carillon.shard.will.Wills;
+
+/**
+ * Moves the rows of {@link FeatureKeys} to the shards of their owners, renumbered in the order of
+ * reading.
+ */
+record FeatureCopier(BufferedStore target, SessionCopier sessions) {
+    void copyDelayed(byte[] key, byte[] value) {
+        PendingMessage row = PendingMessage.decode(value);
+        FeatureKeys keys = keysOf(row.owner());
+        long number = Keys.number(keys.shard(), increment(keys.key(FeatureKeys.DELAYED_COUNT)));
+        target.batch()
+                .put(
+                        Spaces.COUNTERS,
+                        new DelayedId(DelayedId.ofKey(key).dueMillis(), number).key(keys),
+                        value);
+        count(keys.key(FeatureKeys.DELAYED_TOTALS), row);
+        count(keys.key(FeatureKeys.DELAYED_USER, row.owner()), row);
+    }
+
+    /** A batch that was being published during the backup may be delivered twice. */
+    void copyOutbox(byte[] value) {
+        PendingMessage row = PendingMessage.decode(value);
+        FeatureKeys keys = keysOf(row.owner());
+        long position = increment(keys.key(FeatureKeys.OUTBOX_END)) - 1;
+        long origin = Wills.originOf(~keys.shard(), -1);
+        target.batch()
+                .put(
+                        Spaces.COUNTERS,
+                        keys.key(FeatureKeys.OUTBOX, Keys.of(position)),
+                        row.withOrigin(origin).encode());
+    }
+
+    private FeatureKeys keysOf(String owner) {
+        return new FeatureKeys(sessions.shardOf(owner));
+    }
+
+    private long increment(byte[] key) {
+        long next = target.getNumber(Spaces.COUNTERS, key) + 1;
+        target.putNumber(Spaces.COUNTERS, key, next);
+        return next;
+    }
+
+    private void count(byte[] key, PendingMessage row) {
+        byte[] stored = target.get(Spaces.COUNTERS, key);
+        Totals before = stored == null ? Totals.NONE : Rows.decodeTotals(stored);
+        target.put(Spaces.COUNTERS, key, Rows.encode(before.plus(1, row.message().bytes())));
+    }
+}

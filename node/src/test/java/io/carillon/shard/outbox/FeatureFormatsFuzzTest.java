@@ -1,0 +1,82 @@
+package io.carillon.shard.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.carillon.mqtt.packet.DelayedTopic;
+import io.carillon.mqtt.packet.InvalidTopic;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.record.Author;
+import io.carillon.record.PendingMessage;
+import io.carillon.record.Principal;
+import io.carillon.storage.StorageException;
+import io.carillon.testing.Cost;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Topics, IDs and rows of the opt-in features are rejected, or survive a round trip. */
+class FeatureFormatsFuzzTest {
+    static Stream<byte[]> inputs() {
+        Message message = Message.of(Topic.of("a/b"), new byte[] {1});
+        return Stream.of(
+                "$delayed/15/a/b".getBytes(UTF_8),
+                "$delayed/99999999999/$".getBytes(UTF_8),
+                new DelayedId(7, -1).toString().getBytes(UTF_8),
+                new PendingMessage(
+                                "ann",
+                                -5,
+                                message,
+                                QoS.EXACTLY_ONCE,
+                                true,
+                                new Author("c", Principal.user("ann")))
+                        .encode());
+    }
+
+    @MethodSource("inputs")
+    @FuzzTest
+    void anyInput(byte[] data) {
+        Cost.check(
+                data.length,
+                () -> {
+                    text(new String(data, UTF_8));
+                    row(data, PendingMessage::decode, PendingMessage::encode);
+                });
+    }
+
+    private static void text(String text) {
+        DelayedId id = DelayedId.parse(text);
+        if (id != null) {
+            assertEquals(text, id.toString());
+        }
+        Topic topic;
+        try {
+            topic = Topic.of(text);
+        } catch (InvalidTopic _) {
+            return;
+        }
+        DelayedTopic delayed = DelayedTopic.parse(topic);
+        if (delayed != null) {
+            assertFalse(delayed.target().isReserved());
+            assertEquals(
+                    delayed,
+                    DelayedTopic.parse(
+                            Topic.of("$delayed/" + delayed.seconds() + "/" + delayed.target())));
+        }
+    }
+
+    private static <T> void row(
+            byte[] data, Function<byte[], T> decode, Function<T, byte[]> encode) {
+        T row;
+        try {
+            row = decode.apply(data);
+        } catch (StorageException _) {
+            return;
+        }
+        assertEquals(row, decode.apply(encode.apply(row)));
+    }
+}
