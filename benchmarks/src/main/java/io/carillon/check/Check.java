@@ -14,6 +14,7 @@ import io.carillon.check.load.ClientPlans;
 import io.carillon.check.load.Drain;
 import io.carillon.check.load.Load;
 import io.carillon.check.load.LoadContext;
+import io.carillon.check.load.PresenceWorkload;
 import io.carillon.check.load.RetainedProbe;
 import io.carillon.check.load.SinkService;
 import io.carillon.check.nemesis.CommandTarget;
@@ -118,7 +119,7 @@ final class Check {
             sink = new SinkService(lan == null ? "127.0.0.1" : lan.ownAddress(), run);
             settings.addAll(sink.settings());
         }
-        if (!options.noRevocations) {
+        if (options.presence) { settings.add(PresenceWorkload.SETTING); } if (!options.noRevocations) {
             accessAdmin = new AccessAdmin(options.work);
             settings.addAll(accessAdmin.settings());
         }
@@ -163,7 +164,7 @@ final class Check {
                 sink.open(context);
             }
             Load load = new Load(context, plans, options.seed);
-            if (!load.connectAll(GATHER_MILLIS_MAX)) {
+            PresenceWorkload presence = options.presence ? new PresenceWorkload(context, load) : null; if (presence != null) { presence.start(GATHER_MILLIS_MAX); } if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new HarnessException(
                         "some clients could not connect or subscribe: " + load.waiting());
             }
@@ -188,7 +189,7 @@ final class Check {
                     access.settle(settleMillis);
                 }
             }
-            load.end();
+            if (presence != null) { presence.settle(settleMillis); } load.end();
             boolean fleetDeleted = fleet == null || delete(fleet);
             if (usage != null && fleetDeleted) {
                 drain(context, plans, usage, settleMillis);

@@ -120,6 +120,8 @@ final class CheckOptions {
     @Option(names = "--sink", description = "also checks an HTTP sink against a built-in endpoint")
     boolean sink;
 
+@Option(names = "--presence", description = "also checks presence events") boolean presence;
+
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "configures nodes; repeatable")
     List<String> settings = new ArrayList<>();
 
@@ -211,7 +213,7 @@ final class CheckOptions {
         require(
                 faultsFrom.isEmpty() || !ownsBrokers,
                 "--faults-from takes --brokers that this program does not disturb itself");
-        require(!sink || brokers.isEmpty(), "--sink is for nodes that this program starts itself");
+        require(!presence || (brokers.isEmpty() && otherProgram == null), "--presence is for nodes of this release that this program starts itself"); require(!sink || brokers.isEmpty(), "--sink is for nodes that this program starts itself");
         require(
                 picture.isEmpty() || Drawing.canWrite(picture),
                 "--picture takes a name that ends with .svg or .png");

@@ -132,7 +132,7 @@ public record CarillonConfig(
                                     "http",
                                     "Metrics for Prometheus and health checks.",
                                     HttpKeys.KEYS),
-                            Section.of("sys", "Broker statistics under $SYS.", SysKeys.KEYS),
+                            Section.of("sys", "Broker statistics and events under $SYS.", SysKeys.KEYS),
                             Section.of("log", "Logging to standard output.", LogConfig.KEYS)));
 
     static CarillonConfig from(Values values, MemoryBudget memory, Problems problems) {

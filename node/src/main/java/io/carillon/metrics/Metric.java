@@ -221,8 +221,8 @@ public enum Metric {
     OUTBOX_MESSAGES(
             GAUGE,
             "outbox.messages",
-            "Due delayed messages that not all subscribers have stored yet"),
-    WILLS(COUNTER, "wills", "Last will messages published"),
+            "Presence events and due delayed messages that not all subscribers have stored yet"),
+    PRESENCE_EVENTS(COUNTER, "presence.events", "Connected and disconnected events"), WILLS(COUNTER, "wills", "Last will messages published"),
     RETAINED_MESSAGES(GAUGE, "retained.messages", "Retained messages"),
     RETAINED_BYTES(GAUGE, "retained.bytes", "Bytes of retained messages"),
 

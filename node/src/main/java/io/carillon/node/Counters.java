@@ -209,7 +209,7 @@ final class Counters {
                 .read(Metric.DELAYED_OVER_LIMIT, shards.delayedOverLimit::sum)
                 .read(Metric.DELAYED_NOT_AUTHORIZED, shards.delayedNotAuthorized::sum)
                 .read(Metric.OUTBOX_MESSAGES, shards.outboxMessages::get)
-                .read(Metric.WILLS, shards.wills::sum)
+                .read(Metric.PRESENCE_EVENTS, shards.presenceEvents::sum).read(Metric.WILLS, shards.wills::sum)
                 .read(Metric.DROPPED_OFFLINE, shards.droppedOffline::sum)
                 .read(Metric.PUBLISHES_DUPLICATE, shards.duplicates::sum)
                 .read(Metric.PUBLISHES_REFUSED, shards.refused::sum)

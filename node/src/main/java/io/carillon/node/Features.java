@@ -6,6 +6,7 @@ import io.carillon.auth.acl.FilterTemplate;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.node.AutoSubscribeKeys;
 import io.carillon.config.node.DelayedKeys;
+import io.carillon.config.node.SysKeys;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientFeatures;
@@ -27,14 +28,14 @@ final class Features {
     }
 
     static ShardFeatures shards(CarillonConfig config, FeatureLevel level) {
-        return new ShardFeatures(
+        boolean presence = config.get(SysKeys.PRESENCE); return new ShardFeatures(
                 new DelaySettings(
                         config.get(DelayedKeys.ENABLED),
                         () -> level.isAtLeast(FeatureLevel.V2),
                         config.get(DelayedKeys.MAX_DELAY) / 1_000,
                         config.get(DelayedKeys.MAX_MESSAGES_PER_USER),
                         config.get(DelayedKeys.MAX_BYTES_PER_USER),
-                        config.get(DelayedKeys.MAX_BYTES)));
+                        config.get(DelayedKeys.MAX_BYTES)), () -> presence && level.isAtLeast(FeatureLevel.V2));
     }
 
     /** Extends the ACL to the topics of the enabled features. */

@@ -20,6 +20,7 @@ import io.carillon.peers.SessionMessage.Reattach;
 import io.carillon.peers.SessionMessage.ReattachCall;
 import io.carillon.peers.SessionMessage.Refused;
 import io.carillon.peers.SessionMessage.ToClient;
+import io.carillon.record.DisconnectReason;
 import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
 import io.carillon.session.SessionCommand;
@@ -29,6 +30,7 @@ import io.carillon.session.SessionCommand.Packets;
 import io.carillon.session.SubscribeCommand;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The bytes of {@link SessionMessage}s, with their kind in front. */
 final class SessionFields {
@@ -48,6 +50,10 @@ final class SessionFields {
     private static final int ASK_STANDING = 36;
     private static final int STANDING = 37;
 
+// With one more field at the end, for presence events; from feature level 2 on.
+private static final int PRESENCE_ATTACH = 38; private static final int PRESENCE_REATTACH = 39; private static final int PRESENCE_DETACH = 40;
+
+
     private static final int RETAIN = 4;
 
     private SessionFields() {}
@@ -61,7 +67,7 @@ final class SessionFields {
                 out.putNumber(reattach.attachment())
                         .putFlag(reattach.durable())
                         .putFlag(reattach.stored())
-                        .putNumber(reattach.receiveMaximum());
+                        .putNumber(reattach.receiveMaximum()); putIfPresent(out, reattach.address());
             }
             case Command(_, SessionCommand command) -> put(out, command);
             case Attached(_, long attachment, boolean present, boolean durable) ->
@@ -87,9 +93,7 @@ final class SessionFields {
 
     private static int kind(SessionMessage message) {
         return switch (message) {
-            case Attach _ -> ATTACH;
-            case Reattach _ -> REATTACH;
-            case Command(_, Detach _) -> DETACH;
+            case Attach attach -> attach.address() == null ? ATTACH : PRESENCE_ATTACH; case Reattach reattach -> reattach.address() == null ? REATTACH : PRESENCE_REATTACH; case Command(_, Detach detach) -> detach.reason() == null ? DETACH : PRESENCE_DETACH;
             case Command(_, SubscribeCommand _) -> TO_SUBSCRIBE;
             case Command(_, Packets _) -> TO_SESSION;
             case Command(_, Flow _) -> FLOW;
@@ -113,8 +117,7 @@ final class SessionFields {
     static SessionMessage get(int kind, FieldReader in) throws UnreadableMessage {
         long connection = in.getNumber(); // or a call
         return switch (kind) {
-            case ATTACH -> getAttach(connection, in);
-            case REATTACH ->
+            case ATTACH, PRESENCE_ATTACH -> getAttach(kind, connection, in); case REATTACH, PRESENCE_REATTACH ->
                     new Reattach(
                             connection,
                             in.getText(),
@@ -122,8 +125,8 @@ final class SessionFields {
                             in.getNumber(),
                             in.getFlag(),
                             in.getFlag(),
-                            getReceiveMaximum(in));
-            case DETACH -> new Command(connection, getDetach(in));
+                            getReceiveMaximum(in), kind == REATTACH ? null : in.getText());
+            case DETACH, PRESENCE_DETACH -> new Command(connection, getDetach(kind, in));
             case TO_SUBSCRIBE -> new Command(connection, getSubscribe(in));
             case TO_SESSION -> new Command(connection, new Packets(PacketFields.get(in)));
             case FLOW -> new Command(connection, new Flow(in.getFlag()));
@@ -153,10 +156,11 @@ final class SessionFields {
                     .putNumber(will.expirySeconds() + 1);
             MessageFields.put(out, will.message(), null);
         }
-        out.putNumber(attach.caller());
-    }
+        out.putNumber(attach.caller()); putIfPresent(out, attach.address()); }
 
-    private static Attach getAttach(long connection, FieldReader in) {
+private static void putIfPresent(FieldWriter out, @Nullable String text) { if (text != null) { out.putText(text); } }
+
+    private static Attach getAttach(int kind, long connection, FieldReader in) {
         return new Attach(
                 connection,
                 in.getText(),
@@ -165,7 +169,7 @@ final class SessionFields {
                 in.getNumber(0, MessageFields.SECONDS_MAX),
                 getReceiveMaximum(in),
                 in.getFlag() ? getWill(in) : null,
-                in.getNumber());
+                in.getNumber(), kind == ATTACH ? null : in.getText());
     }
 
     private static int getReceiveMaximum(FieldReader in) {
@@ -190,16 +194,15 @@ final class SessionFields {
 
     private static void put(FieldWriter out, SessionCommand command) {
         switch (command) {
-            case Detach(boolean dropWill, long expiry) ->
-                    out.putFlag(dropWill).putNumber(expiry + 1);
+            case Detach(boolean dropWill, long expiry, var reason) -> putIfPresent(out.putFlag(dropWill).putNumber(expiry + 1), reason == null ? null : reason.label());
             case SubscribeCommand subscribe -> putSubscribe(out, subscribe);
             case Packets(var packets) -> PacketFields.put(out, packets);
             case Flow(boolean congested) -> out.putFlag(congested);
         }
     }
 
-    private static Detach getDetach(FieldReader in) {
-        return new Detach(in.getFlag(), in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1);
+    private static Detach getDetach(int kind, FieldReader in) {
+        return new Detach(in.getFlag(), in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1, kind == DETACH ? null : DisconnectReason.ofLabel(in.getText()));
     }
 
     private static void putSubscribe(FieldWriter out, SubscribeCommand command) {

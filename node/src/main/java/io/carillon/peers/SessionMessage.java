@@ -44,7 +44,7 @@ public sealed interface SessionMessage extends PeerMessage {
             long sessionExpirySeconds,
             int receiveMaximum,
             @Nullable Will will,
-            long caller)
+            long caller, @Nullable String address)
             implements ToLeader {}
 
     /** A connection that another leader attached announces itself; see {@code ReattachRequest}. */
@@ -55,7 +55,7 @@ public sealed interface SessionMessage extends PeerMessage {
             long attachment,
             boolean durable,
             boolean stored,
-            int receiveMaximum)
+            int receiveMaximum, @Nullable String address)
             implements ToLeader {}
 
     /**

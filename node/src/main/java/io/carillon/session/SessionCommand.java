@@ -1,7 +1,9 @@
 package io.carillon.session;
 
 import io.carillon.mqtt.packet.Packet;
+import io.carillon.record.DisconnectReason;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request of an attached connection to its session's shard. It travels as it is, whether this
@@ -27,6 +29,8 @@ public sealed interface SessionCommand
      *
      * @param dropWill true after a normal DISCONNECT
      * @param sessionExpirySeconds what DISCONNECT set, or -1 to keep what CONNECT said
-     */
-    record Detach(boolean dropWill, long sessionExpirySeconds) implements SessionCommand {}
+     * @param reason from a connection that has presence events; else null
+ */
+record Detach(boolean dropWill, long sessionExpirySeconds, @Nullable DisconnectReason reason) implements SessionCommand {
+public Detach(boolean dropWill, long sessionExpirySeconds) { this(dropWill, sessionExpirySeconds, null); } }
 }

@@ -21,6 +21,7 @@ import io.carillon.shard.lifecycle.SessionLoader;
 import io.carillon.shard.lifecycle.SessionRecovery;
 import io.carillon.shard.lifecycle.Sessions;
 import io.carillon.shard.outbox.DelayedMessages;
+import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.outbox.ShardOutbox;
 import io.carillon.shard.queue.DeduplicationTable;
 import io.carillon.shard.queue.DeferredPublications;
@@ -73,7 +74,7 @@ final class Leadership {
     private final SequenceCheck sequenceCheck = new SequenceCheck();
     private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
     private final DeferredPublications deferred;
-    private final ShardOutbox outbox;
+    private final ShardOutbox outbox; private final Presence presence;
     private final DelayedMessages delayed;
 
     private @Nullable Iterator<Client> unloading;
@@ -85,8 +86,8 @@ final class Leadership {
         this.scheduler = new SendScheduler(context);
         this.queueRounds = new QueueSampler(context);
         this.outbox = new ShardOutbox(context);
-        this.sessions = new Sessions(context);
-        this.attachments = new Attachments(context, sessions, scheduler);
+        this.presence = new Presence(context, outbox); this.sessions = new Sessions(context);
+        this.attachments = new Attachments(context, sessions, scheduler, presence);
         this.commands = new ClientCommands(context, scheduler, sessions.evicted().loadedFanOut());
         this.deduplication = new DeduplicationTable(context);
         this.queueing = new QueueWriter(context, scheduler, deduplication, sessions.evicted());
@@ -94,14 +95,14 @@ final class Leadership {
         this.deferred = new DeferredPublications(context, queueing::hasRoom);
         this.delayed = new DelayedMessages(context, outbox, deduplication);
         this.loader = new SessionLoader(context, sessions);
-        this.recovery = new SessionRecovery(context, sessions, loader);
+        this.recovery = new SessionRecovery(context, sessions, loader, presence);
         this.reattachBarrier = new ReattachBarrier(context, this::admit, this::reattachOver);
         retaining.restore();
     }
 
     /** Loads the next stored sessions; returns true if more are left. */
     boolean loadSlice() {
-        return loader.loadSlice();
+        return presence.loadSlice() || loader.loadSlice();
     }
 
     /** All sessions are loaded: asks the nodes to announce their connections. */
@@ -120,7 +121,7 @@ final class Leadership {
         if (journal.leads()) {
             recovery.begin();
             context.schedule(TICK_MILLIS, this::tick);
-            outbox.begin(delayed::releaseDue);
+            outbox.begin(this::fillOutbox);
         }
     }
 
@@ -222,9 +223,9 @@ final class Leadership {
             retaining.tick();
             deduplication.tick();
             outbox.tick();
-            delayed.releaseDue();
-        }
-    }
+            fillOutbox(); } }
+
+private void fillOutbox() { delayed.releaseDue(); presence.storePending(); }
 
     // The clients' side; each on the shard's loop.
 
@@ -301,7 +302,7 @@ final class Leadership {
             return;
         }
         try {
-            attachments.detach(clientId, attachment, end.dropWill(), end.sessionExpirySeconds());
+            attachments.detach(clientId, attachment, end);
             if (receipt != null) {
                 journal.whenDurable(() -> receipt.done(ReasonCode.SUCCESS), () -> fail(receipt));
             }

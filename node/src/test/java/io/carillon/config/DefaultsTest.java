@@ -149,6 +149,7 @@ final class DefaultsTest {
             storage.salvage false
             storage.writeBuffers 67108864
             sys.interval 10000
+            sys.presence false
             """;
 
     @Test

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BackendExamplesIT {
     private static final String SUBSCRIPTIONS = "server-side-subscriptions.md";
 
-    private static final String DELAYED = "delayed-publish.md";
+    private static final String DELAYED = "delayed-publish.md"; private static final String PRESENCE = "presence.md";
 
     @TempDir Path directory;
 
@@ -88,18 +88,21 @@ final class BackendExamplesIT {
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
         settings.addAll(Manual.settings(SUBSCRIPTIONS, "Subscribe all clients"));
         settings.addAll(Manual.settings(DELAYED, "Configuration"));
-        return settings;
+        settings.addAll(Manual.settings(PRESENCE, "Configuration")); return settings;
     }
 
     private void beforeTheKill() throws IOException {
         run(SUBSCRIPTIONS, "Subscribe one client");
         connect(RawClient.durable("valve-1", MqttVersion.V5)).disconnect();
-        ctl("", "subscription", "add", "--client=lamp", "lights/#");
+        run(PRESENCE, "Example");
+connect(RawClient.ofOneConnection("doomed", MqttVersion.V5));
+awaitPresence("$SYS/presence/doomed {\"event\":\"connected");
+ctl("", "subscription", "add", "--client=lamp", "lights/#");
         run(DELAYED, "Example");
     }
 
     private void afterTheKill() throws IOException {
-        serverSideSubscriptionsDeliver();
+        awaitPresence("$SYS/presence/doomed {\"event\":\"disconnected"); serverSideSubscriptionsDeliver();
         assertEquals("lights/hall off", next(connect(RawClient.durable("lamp", MqttVersion.V5))));
     }
 
@@ -112,7 +115,11 @@ final class BackendExamplesIT {
                 next(connect(RawClient.durable("valve-1", MqttVersion.V5))));
     }
 
-    /** Runs the carillonctl commands of an example. */
+    private void awaitPresence(String start) throws IOException {
+try (RawClient registry = connect(RawClient.durable("registry", MqttVersion.V5))) {
+for (String event = next(registry); !event.startsWith(start); event = next(registry)) { assertTrue(event.startsWith("$SYS/presence/"), event); } } }
+
+/** Runs the carillonctl commands of an example. */
     private void run(String page, String heading) throws IOException {
         for (String line : Manual.example(page, heading).lines().toList()) {
             assertTrue(line.startsWith("carillonctl "), line);

@@ -59,7 +59,7 @@ final class FakeSessions implements SessionOwner {
     @Override
     public void execute(String clientId, long attachment, SessionCommand command) {
         switch (command) {
-            case SessionCommand.Detach(boolean dropWill, long expiry) ->
+            case SessionCommand.Detach(boolean dropWill, long expiry, _) ->
                     detached.add(new Detached(clientId, attachment, dropWill, expiry));
             case SubscribeCommand subscribe -> subscribes.add(subscribe);
             case SessionCommand.Packets(var batch) -> packets.addAll(batch);

@@ -183,7 +183,16 @@ class ReshardTest {
         assertEquals(0, node.metrics.delayedBytes.get());
     }
 
-    @Test
+    @Test void connectedClientsAreReportedAsDisconnected() throws IOException {
+node = TestNode.start(oldShards, TestNode.SETTINGS.with(PresenceTest.FEATURES));
+TestClient.durable(node, "reader").subscribe("$SYS/presence/device", QoS.AT_LEAST_ONCE).vanish();
+TestClient.connect(node, "device", TestClient.Options.TRANSIENT);
+reshard();
+TestClient.durable(node, "device");
+assertEquals(List.of("connected", "node-lost", "connected"), PresenceTest.events(node));
+}
+
+@Test
     void deadLettersFollowTheirSink() throws IOException {
         SinkSession sink = TestSinks.session("s");
         TestSinks.enrol(node, sink, "a");

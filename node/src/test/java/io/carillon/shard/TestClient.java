@@ -95,7 +95,7 @@ final class TestClient {
                         options.expirySeconds(),
                         options.receiveMaximum(),
                         options.will(),
-                        client.channel));
+                        client.channel, 0, node.shards.features().presence().getAsBoolean() ? "10.0.0.1:5" : null));
         return client;
     }
 

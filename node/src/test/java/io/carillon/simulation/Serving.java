@@ -10,6 +10,7 @@ import io.carillon.delivery.PoisonTopics;
 import io.carillon.delivery.Router;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.codec.DecoderLimits;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.ConnectionFactory;
 import io.carillon.net.connection.Broker;
@@ -85,7 +86,7 @@ final class Serving {
                         retained,
                         PublishRights.UNCHANGED,
                         world.clock,
-                        NodeSettings.shards(),
+                        NodeSettings.shards().with(world.features),
                         metrics);
         all.set(shards);
         List<DeliveryLoop> eventLoops =
@@ -95,7 +96,7 @@ final class Serving {
         loop.execute(() -> ways.set(core.serve(shards, eventLoops, publisher::get)));
         loop.runUntilIdle();
         dispatcher = ways.get();
-        Router router = new Router(trie, eventLoops, dispatcher);
+        Router router = new Router(trie, eventLoops, dispatcher, world.features);
         publisher.set(core.shardRouter(router));
         connections =
                 new ConnectionFactory(
@@ -114,7 +115,7 @@ final class Serving {
                                         Authorizer.ALLOW_ALL),
                                 new PoisonTopics(false, InstantSource.fixed(Instant.EPOCH)),
                                 world.clock,
-                                ClientFeatures.NONE));
+                                new ClientFeatures(List.of(), QoS.AT_MOST_ONCE, world.features)));
     }
 
     /** The event loop takes what comes from elsewhere when it has its turn. */

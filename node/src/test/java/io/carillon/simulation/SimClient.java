@@ -13,6 +13,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.mqtt.packet.Unsuback;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,9 @@ final class SimClient {
     private final FeedCheck feeds;
     private int session;
 
+/** Gets the messages; by default the record that checks the usual promises. */
+Consumer<Publish> application;
+
     SimClient(World world, Ledger ledger, Profile profile) {
         this.world = world;
         this.ledger = ledger;
@@ -39,7 +43,7 @@ final class SimClient {
         this.book = new DeliveryRecord(world, ledger, profile, subscriptions);
         this.presence = new Presence(world, ledger, profile);
         this.kept = new ClientSession(world);
-        this.feeds = new FeedCheck(world, ledger, this);
+        this.application = book::take; this.feeds = new FeedCheck(world, ledger, this);
     }
 
     boolean isConnecting() {
@@ -189,7 +193,7 @@ final class SimClient {
 
     private void publish(Publish publish) {
         if (kept.isNew(publish)) {
-            book.take(publish);
+            application.accept(publish);
         }
         switch (publish.qos()) {
             case AT_MOST_ONCE -> {}

@@ -2,6 +2,7 @@ package io.carillon.simulation;
 
 import io.carillon.loop.ManualClock;
 import io.carillon.metadata.FeatureLevel;
+import io.carillon.shard.api.ShardFeatures;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
 import java.util.ArrayList;
@@ -22,7 +23,8 @@ final class World {
     /** How long a CONNECT waits for its shard, at nodes that start from now on. */
     long connectMillis = NodeSettings.CONNECT_MILLIS;
 
-    int initialFeatureLevel = FeatureLevel.LATEST;
+    ShardFeatures features = ShardFeatures.NONE;
+int initialFeatureLevel = FeatureLevel.LATEST;
 
     /** cluster.replaceAfter, at nodes that start from now on. */
     long replaceAfterMillis;

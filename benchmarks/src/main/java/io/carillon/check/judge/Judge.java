@@ -44,7 +44,7 @@ public final class Judge {
         rule(FalseWillRule::new);
         rule(ElectionRule::new);
         rule(FleetRule::new);
-        rule(RevocationRule::new);
+        rule(RevocationRule::new); rule(PresenceRule::new);
     }
 
     private void rule(Function<Findings, Rule> maker) {

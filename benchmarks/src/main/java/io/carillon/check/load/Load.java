@@ -4,11 +4,13 @@ import io.carillon.check.history.Event;
 import io.carillon.check.history.Phase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** Takes all clients of a run through its phases. Called by the run's thread. */
 public final class Load {
@@ -147,7 +149,10 @@ public final class Load {
         return waiting;
     }
 
-    /** Disconnects all clients. */
+    /** Whether each client is connected. On the event loop. */
+Map<String, Boolean> states() { return clients.stream().collect(Collectors.toMap(client -> client.plan().id(), Client::isConnected)); }
+
+/** Disconnects all clients. */
     public void end() throws InterruptedException {
         context.loop().execute(() -> clients.forEach(client -> client.disconnect(true)));
         TimeUnit.SECONDS.sleep(2);
@@ -157,7 +162,7 @@ public final class Load {
         context.record(new Event.PhaseBegan(context.nanos(), phase));
     }
 
-    private boolean await(BooleanSupplier condition, long millisMax) throws InterruptedException {
+    boolean await(BooleanSupplier condition, long millisMax) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
         while (!onLoop(condition)) {
             if (System.nanoTime() > end) {

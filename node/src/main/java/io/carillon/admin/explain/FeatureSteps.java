@@ -4,14 +4,18 @@ import io.carillon.admin.explain.Steps.Check;
 import io.carillon.mqtt.packet.DelayedTopic;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.ShardFeatures;
+import io.carillon.shard.outbox.PresenceEvent;
 
 /** Explains what the opt-in features do with a topic. */
 record FeatureSteps(ShardFeatures features, Steps steps) {
     void add(Topic topic) {
         if (DelayedTopic.hasPrefix(topic)) {
-            delayed(topic);
-        }
-    }
+            delayed(topic); } else if (topic.name().startsWith(PresenceEvent.PREFIX)) { presence(); } }
+
+private void presence() {
+if (features.presence().getAsBoolean()) { steps.passes(Check.FEATURE, "the broker publishes presence events to this topic at QoS 1"); }
+else { steps.stops(Check.FEATURE, "presence events are off", "Set sys.presence on all nodes; after an upgrade, also run carillonctl cluster finalize"); }
+}
 
     private void delayed(Topic topic) {
         String rejection = features.delayed().rejection(topic);

@@ -2,6 +2,7 @@ package io.carillon.config.node;
 
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyGroup;
+import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
 
 /** The keys {@code sys.*}: the topics under {@code $SYS}. */
@@ -15,5 +16,7 @@ public final class SysKeys {
                     "10s",
                     "Update interval of the $SYS topics; off disables them");
 
-    private SysKeys() {}
+    public static final Key<Boolean> PRESENCE = KEYS.clusterWide("sys.presence", Types.BOOLEAN, "false", "Publish an event to $SYS/presence/CLIENT when a client connects or disconnects");
+
+private SysKeys() {}
 }

@@ -247,7 +247,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                 asked.properties().receiveMaximum(),
                                 will,
                                 new LocalClientChannel(
-                                        connection, broker.limits().outboundBytesMax())));
+                                        connection, broker.limits().outboundBytesMax()), 0, broker.features().shards().presence().getAsBoolean() ? connection.address() : null));
     }
 
     /** The shard says that the client is in. */
@@ -347,7 +347,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
     }
 
     @Override
-    public void ended() {
+    public void ended(ReasonCode reason) {
         connection.deliveryLoop().timeouts().clear(this);
         if (counted && accepted != null) {
             open.users().leaves(accepted.identity().userName());

@@ -47,7 +47,9 @@ import io.carillon.net.subscribe.DurableLink;
 import io.carillon.net.subscribe.SessionLink;
 import io.carillon.net.subscribe.SubscribeFlow;
 import io.carillon.net.subscribe.TransientLink;
+import io.carillon.record.DisconnectReason;
 import io.carillon.session.ProtocolViolation;
+import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.Attached;
 import java.util.List;
@@ -86,7 +88,7 @@ public final class ConnectedStage implements Stage {
     private boolean demanding;
 
     // What the client's DISCONNECT says.
-    private boolean dropWill;
+    private boolean sentDisconnect; private boolean dropWill;
     private long sessionExpirySeconds = -1;
 
     ConnectedStage(
@@ -258,7 +260,7 @@ public final class ConnectedStage implements Stage {
         // [MQTT-3.14.4-3] [MQTT3-3.14.4-3] [MQTT-3.1.2-10] [MQTT3-3.1.2-10]
         dropWill = packet.reason() == ReasonCode.SUCCESS;
         sessionExpirySeconds = expiry < 0 ? -1 : Math.min(expiry, sessionExpirySecondsMax);
-        connection.closeSilently("the client disconnected: " + packet.reason());
+        sentDisconnect = true; connection.closeSilently("the client disconnected: " + packet.reason());
     }
 
     @Override
@@ -341,7 +343,7 @@ public final class ConnectedStage implements Stage {
     }
 
     @Override
-    public void ended() {
+    public void ended(ReasonCode reason) {
         connection.count(NetCount.CLIENTS_GONE);
         open.remove(client.id(), this);
         open.users().leaves(client.identity().userName());
@@ -354,7 +356,9 @@ public final class ConnectedStage implements Stage {
         if (publish != null) {
             publish.ended();
         }
-        session.ended(dropWill || isWillRevoked(), sessionExpirySeconds);
+        DisconnectReason why = sentDisconnect ? DisconnectReason.NORMAL : DisconnectReason.of(reason);
+boolean presence = broker.features().shards().presence().getAsBoolean();
+session.ended(new SessionCommand.Detach(dropWill || isWillRevoked(), sessionExpirySeconds, presence ? why : null));
     }
 
     /** The shard checks wills too, but it cannot wait to read a stored user's rules. */

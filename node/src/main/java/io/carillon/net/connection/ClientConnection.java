@@ -492,7 +492,7 @@ public final class ClientConnection implements Watcher.Party {
             slowReader.stop();
         }
         try {
-            stage.ended();
+            stage.ended(reason);
         } finally {
             out.close();
             if (!processing) {

@@ -40,7 +40,7 @@ public interface Stage {
     @Nullable Packet closingPacket(ReasonCode reason, String cause);
 
     /** The connection is closed; called once. */
-    void ended();
+    void ended(ReasonCode reason);
 
     /** What to remember of its end, or null if it never said who it is. */
     DisconnectHistory.@Nullable Ending ending(ReasonCode reason, String cause, long nowMillis);

@@ -20,6 +20,7 @@ import io.carillon.session.DropRecord;
 import io.carillon.session.FailoverReplay;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.SessionCommand;
+import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.SessionState;
@@ -225,10 +226,10 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     }
 
     @Override
-    public void ended(boolean dropWill, long sessionExpirySeconds) {
-        poison.closed(dropWill);
+    public void ended(Detach end) {
+        poison.closed(end.dropWill());
         flushBatch();
-        send(new SessionCommand.Detach(dropWill, sessionExpirySeconds));
+        send(end);
     }
 
     private void send(SessionCommand command) {

@@ -4,6 +4,7 @@ import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Unsubscribe;
+import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +30,6 @@ public sealed interface SessionLink permits TransientLink, DurableLink {
     void writable();
 
     /**
-     * The connection is closed; called once.
-     *
-     * @param dropWill true if the client said goodbye: its will is forgotten
-     * @param sessionExpirySeconds replaces that of CONNECT, or -1 to keep it
-     */
-    void ended(boolean dropWill, long sessionExpirySeconds);
+     * The connection is closed; called once. */
+    void ended(Detach end);
 }

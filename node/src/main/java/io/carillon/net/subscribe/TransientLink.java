@@ -138,13 +138,13 @@ public final class TransientLink implements SessionLink {
     }
 
     @Override
-    public void ended(boolean dropWill, long sessionExpirySeconds) {
-        subscriber.poison().closed(dropWill);
+    public void ended(Detach end) {
+        subscriber.poison().closed(end.dropWill());
         subscriber.ended();
         broker.sessions()
                 .execute(
                         client.id(),
                         client.attachment(),
-                        new Detach(dropWill, sessionExpirySeconds));
+                        end);
     }
 }

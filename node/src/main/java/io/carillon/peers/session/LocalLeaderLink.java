@@ -76,7 +76,7 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
                         connection.isDurable(),
                         connection.isStored(),
                         request.receiveMaximum(),
-                        this));
+                        this, request.address()));
         return true;
     }
 

@@ -93,7 +93,7 @@ final class RemoteClients {
                         attach.receiveMaximum(),
                         attach.will(),
                         channel,
-                        attach.caller()));
+                        attach.caller(), attach.address()));
     }
 
     private void reattach(NodeId from, Reattach reattach) {
@@ -108,7 +108,7 @@ final class RemoteClients {
                         reattach.durable(),
                         reattach.stored(),
                         reattach.receiveMaximum(),
-                        channel));
+                        channel, reattach.address()));
     }
 
     private RemoteClientChannel add(NodeId from, long number, String clientId) {

@@ -43,7 +43,7 @@ final class RemoteLeaderLink implements LeaderLink {
                         request.sessionExpirySeconds(),
                         request.receiveMaximum(),
                         request.will(),
-                        connection.caller()));
+                        connection.caller(), request.address()));
     }
 
     @Override
@@ -57,7 +57,7 @@ final class RemoteLeaderLink implements LeaderLink {
                         connection.attachment(),
                         connection.isDurable(),
                         connection.isStored(),
-                        request.receiveMaximum()));
+                        request.receiveMaximum(), request.address()));
     }
 
     @Override

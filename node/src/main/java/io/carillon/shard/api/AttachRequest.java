@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param receiveMaximum how many QoS 1 and 2 messages may be in flight to the client, 1 to 65,535
  * @param caller what the connection is called, like no other in the cluster: a leader that finds
  *     that it was let in already does not take it for another one. 0 if the request is made once
+ * @param address of a client that has presence events; else null
  */
 public record AttachRequest(
         String clientId,
@@ -24,7 +25,7 @@ public record AttachRequest(
         int receiveMaximum,
         @Nullable Will will,
         ClientChannel channel,
-        long caller) {
+        long caller, @Nullable String address) {
 
     /** A request that is made once. */
     public AttachRequest(
@@ -42,8 +43,7 @@ public record AttachRequest(
                 sessionExpirySeconds,
                 receiveMaximum,
                 will,
-                channel,
-                0);
+                channel, 0, null);
     }
 
     /** What is left to know of one that was answered. */
@@ -56,7 +56,7 @@ public record AttachRequest(
                 receiveMaximum,
                 null,
                 channel,
-                caller);
+                caller, address);
     }
 
     /** The same request, which may be made again, from that connection by another way. */
@@ -69,6 +69,6 @@ public record AttachRequest(
                 receiveMaximum,
                 will,
                 way,
-                connection);
+                connection, address);
     }
 }

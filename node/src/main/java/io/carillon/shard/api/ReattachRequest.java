@@ -1,6 +1,7 @@
 package io.carillon.shard.api;
 
 import io.carillon.record.Principal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A living connection tells the leader of its shard that it is attached: another leader did that,
@@ -11,6 +12,7 @@ import io.carillon.record.Principal;
  * @param durable as the earlier leader said: true if the session lives in the shard
  * @param stored true if the shard has a row of it: its session is durable, or it has a will
  * @param receiveMaximum how many QoS 1 and 2 messages may be in flight to the client, 1 to 65,535
+ * @param address of a client that has presence events; else null
  */
 public record ReattachRequest(
         String clientId,
@@ -19,4 +21,4 @@ public record ReattachRequest(
         boolean durable,
         boolean stored,
         int receiveMaximum,
-        ClientChannel channel) {}
+        ClientChannel channel, @Nullable String address) {}

@@ -1,6 +1,11 @@
 package io.carillon.shard.api;
 
-/** The opt-in features that the router and the shards implement. */
-public record ShardFeatures(DelaySettings delayed) {
-    public static final ShardFeatures NONE = new ShardFeatures(DelaySettings.OFF);
+import java.util.function.BooleanSupplier;
+
+/** The opt-in features that the router and the shards implement.
+ *
+ * @param presence whether new connections of this node get events; depends on the feature level
+ */
+public record ShardFeatures(DelaySettings delayed, BooleanSupplier presence) {
+    public static final ShardFeatures NONE = new ShardFeatures(DelaySettings.OFF, () -> false);
 }

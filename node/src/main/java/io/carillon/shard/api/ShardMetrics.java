@@ -61,7 +61,7 @@ public final class ShardMetrics {
     public final AtomicLong outboxMessages = new AtomicLong();
     public final AtomicLong delayedMessages = new AtomicLong();
     public final AtomicLong delayedBytes = new AtomicLong();
-    public final LongAdder delayedPublished = new LongAdder();
+    public final LongAdder presenceEvents = new LongAdder(); public final LongAdder delayedPublished = new LongAdder();
     public final LongAdder delayedOverLimit = new LongAdder();
     public final LongAdder delayedNotAuthorized = new LongAdder();
 

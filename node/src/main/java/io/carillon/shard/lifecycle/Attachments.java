@@ -2,21 +2,25 @@ package io.carillon.shard.lifecycle;
 
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Will;
+import io.carillon.record.DisconnectReason;
 import io.carillon.record.EvictedRow;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
 import io.carillon.session.DurableSession;
 import io.carillon.session.SessionBytes;
+import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.ReattachRequest;
+import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.DurableSubscriber;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.storage.StorageException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +35,13 @@ public final class Attachments {
     private final ShardContext shard;
     private final Sessions sessions;
     private final SendScheduler scheduler;
-    private final TakeoverBarrier barrier;
+    private final TakeoverBarrier barrier; private final Presence presence;
     private long lastAttachment;
 
     /** Numbers above this one were given by this leadership. */
     private long firstAttachment;
 
-    public Attachments(ShardContext shard, Sessions sessions, SendScheduler scheduler) {
+    public Attachments(ShardContext shard, Sessions sessions, SendScheduler scheduler, Presence presence) { this.presence = presence;
         this.shard = shard;
         this.sessions = sessions;
         this.scheduler = scheduler;
@@ -196,7 +200,7 @@ public final class Attachments {
     }
 
     private void end(Client client, boolean resumed, ReasonCode reason, String cause) {
-        ClientChannel old = client.channel;
+        presence.disconnected(client.id, DisconnectReason.of(reason)); ClientChannel old = client.channel;
         SessionRow row = client.row();
         if (isLive(client)) {
             // The old connection ends without DISCONNECT; a delayed will waits for a session that
@@ -233,7 +237,7 @@ public final class Attachments {
             sessions.saveWill(client, request);
         }
         Attached attached = new Attached(client.attachment, present, durable);
-        Runnable answer = () -> answer(client, attached, request.receiveMaximum());
+        Runnable answer = () -> answer(client, attached, request);
         if (stored) {
             shard.journal()
                     .whenDurable(
@@ -251,7 +255,7 @@ public final class Attachments {
         }
     }
 
-    private void answer(Client client, Attached attached, int receiveMaximum) {
+    private void answer(Client client, Attached attached, AttachRequest request) {
         ClientChannel channel = client.channel;
         if (channel == null || client.attachment != attached.attachment()) {
             return;
@@ -259,7 +263,7 @@ public final class Attachments {
         DurableSession session = client.session;
         if (session != null) {
             try {
-                session.attach(receiveMaximum);
+                session.attach(request.receiveMaximum());
             } catch (StorageException e) {
                 disconnect(client);
                 channel.refused(ReasonCode.SERVER_UNAVAILABLE, String.valueOf(e.getMessage()));
@@ -267,7 +271,7 @@ public final class Attachments {
             }
         }
         client.answered = true;
-        channel.attached(attached);
+        channel.attached(attached); presence.connected(client, request.address(), request.caller());
         if (shard.journal().isPaused()) {
             sendAway(client, shard.journal().refusal());
         } else {
@@ -328,7 +332,7 @@ public final class Attachments {
         lastAttachment = Math.max(lastAttachment, request.attachment());
         client.attachment = request.attachment();
         connect(client, request.channel());
-        client.principal = request.principal();
+        client.principal = request.principal(); presence.connected(client, request.address(), 0);
         client.answered = true;
         DurableSession session = client.session;
         if (session != null) {
@@ -338,13 +342,9 @@ public final class Attachments {
     }
 
     /**
-     * A connection has ended.
-     *
-     * @param dropWill true after a normal DISCONNECT [MQTT-3.14.4-3]
-     * @param sessionExpirySeconds what DISCONNECT set, or -1
-     */
+     * A connection has ended; a normal DISCONNECT drops its will [MQTT-3.14.4-3]. */
     public void detach(
-            String clientId, long attachment, boolean dropWill, long sessionExpirySeconds) {
+            String clientId, long attachment, SessionCommand.Detach end) { boolean dropWill = end.dropWill();
         barrier.ended(clientId, attachment);
         Client client = shard.clients().get(clientId);
         if (client == null || client.channel == null || client.attachment != attachment) {
@@ -352,7 +352,10 @@ public final class Attachments {
             return;
         }
         disconnect(client);
-        sessions.disconnected(client, dropWill, sessionExpirySeconds);
+        // Without a reason, it closed before CONNACK or its node is gone.
+DisconnectReason implied = dropWill ? DisconnectReason.CONNECTION_LOST : DisconnectReason.NODE_LOST;
+presence.disconnected(clientId, Objects.requireNonNullElse(end.reason(), implied));
+sessions.disconnected(client, dropWill, end.sessionExpirySeconds());
     }
 
     /** Whether all nodes have announced their connections. */

@@ -1,6 +1,9 @@
 package io.carillon.shard.lifecycle;
 
+import io.carillon.record.DisconnectReason;
+import io.carillon.record.PresenceRow;
 import io.carillon.record.SessionRow;
+import io.carillon.shard.outbox.Presence;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 
@@ -13,7 +16,7 @@ public final class SessionRecovery {
 
     private final ShardContext shard;
     private final Sessions sessions;
-    private final SessionLoader loader;
+    private final SessionLoader loader; private final Presence presence;
 
     // Both count up, to cancel what an earlier wait or round has scheduled.
     private int waits;
@@ -27,7 +30,7 @@ public final class SessionRecovery {
     /** The current sweep has skipped a connection whose node may still announce it. */
     private boolean spared;
 
-    public SessionRecovery(ShardContext shard, Sessions sessions, SessionLoader loader) {
+    public SessionRecovery(ShardContext shard, Sessions sessions, SessionLoader loader, Presence presence) { this.presence = presence;
         this.shard = shard;
         this.sessions = sessions;
         this.loader = loader;
@@ -80,7 +83,11 @@ public final class SessionRecovery {
                         "end of unannounced connections",
                         shard.clients().values().iterator(),
                         client -> wait == waits && hasVanished(client),
-                        this::disconnect,
+                        this::disconnect, () -> reportUnannounced(wait)).run(); }
+
+private void reportUnannounced(int wait) {
+new Sweep<>(shard, "presence of unannounced connections", presence.rows(), row -> wait == waits && hasVanished(row),
+row -> { presence.disconnected(row.clientId(), DisconnectReason.NODE_LOST); return 0; },
                         () -> {
                             if (spared) {
                                 shard.schedule(RECHECK_MILLIS, () -> endUnannounced(wait));
@@ -89,13 +96,17 @@ public final class SessionRecovery {
                 .run();
     }
 
-    /** Time alone proves nothing: the connection's node must have left, or finished reattaching. */
+    private boolean hasVanished(PresenceRow row) {
+Client client = shard.clients().get(row.clientId());
+return (client == null || !client.isConnected()) && cannotReattach(row.caller()); }
+
     private boolean hasVanished(Client client) {
         SessionRow row = client.row();
-        if (row == null || !row.live() || client.isConnected()) {
-            return false;
-        }
-        boolean mayReattach = !allAnnounced && shard.routeAnnouncer().isThere(row.caller());
+        return row != null && row.live() && !client.isConnected() && cannotReattach(row.caller()); }
+
+/** Time alone proves nothing: the connection's node must have left, or finished reattaching. */
+private boolean cannotReattach(long caller) {
+        boolean mayReattach = !allAnnounced && shard.routeAnnouncer().isThere(caller);
         spared |= mayReattach;
         return !mayReattach;
     }

@@ -1,6 +1,7 @@
 package io.carillon.shard.reshard;
 
 import io.carillon.record.PendingMessage;
+import io.carillon.record.PresenceRow;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.Totals;
 import io.carillon.shard.outbox.DelayedId;
@@ -40,7 +41,16 @@ record FeatureCopier(BufferedStore target, SessionCopier sessions) {
                         row.withOrigin(origin).encode());
     }
 
-    private FeatureKeys keysOf(String owner) {
+    /** The first leader reports these clients as disconnected. */
+void copyPresence(byte[] value) {
+PresenceRow row = PresenceRow.decode(value);
+FeatureKeys keys = keysOf(row.clientId());
+target.batch().put(Spaces.COUNTERS, keys.key(FeatureKeys.PRESENCE, row.clientId()), row.orphaned().encode());
+byte[] last = keys.key(FeatureKeys.PRESENCE_NUMBER);
+target.putNumber(Spaces.COUNTERS, last, Math.max(row.number(), target.getNumber(Spaces.COUNTERS, last)));
+}
+
+private FeatureKeys keysOf(String owner) {
         return new FeatureKeys(sessions.shardOf(owner));
     }
 

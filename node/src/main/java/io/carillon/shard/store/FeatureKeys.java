@@ -3,6 +3,7 @@ package io.carillon.shard.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.record.PendingMessage;
+import io.carillon.record.PresenceRow;
 import io.carillon.record.Rows;
 import io.carillon.record.ShardRecord.RowChange;
 import io.carillon.storage.Cursor;
@@ -37,7 +38,13 @@ public record FeatureKeys(int shard) {
     /** The position after its last. */
     public static final char OUTBOX_END = 'e';
 
-    private static final int PREFIX_BYTES = 4;
+    /** Client ID → {@link PresenceRow}. */
+public static final char PRESENCE = 'p';
+
+/** The last connection number. */
+public static final char PRESENCE_NUMBER = 'n';
+
+private static final int PREFIX_BYTES = 4;
 
     /** The kind of a row, or 0 if it is none of these. */
     public static char kindOf(byte[] key) {

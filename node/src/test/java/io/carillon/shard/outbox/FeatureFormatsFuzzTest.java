@@ -12,6 +12,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.PendingMessage;
+import io.carillon.record.PresenceRow;
 import io.carillon.record.Principal;
 import io.carillon.storage.StorageException;
 import io.carillon.testing.Cost;
@@ -27,7 +28,7 @@ class FeatureFormatsFuzzTest {
                 "$delayed/15/a/b".getBytes(UTF_8),
                 "$delayed/99999999999/$".getBytes(UTF_8),
                 new DelayedId(7, -1).toString().getBytes(UTF_8),
-                new PendingMessage(
+                new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(), new PendingMessage(
                                 "ann",
                                 -5,
                                 message,
@@ -44,12 +45,12 @@ class FeatureFormatsFuzzTest {
                 data.length,
                 () -> {
                     text(new String(data, UTF_8));
-                    row(data, PendingMessage::decode, PendingMessage::encode);
+                    row(data, PresenceRow::decode, PresenceRow::encode); row(data, PendingMessage::decode, PendingMessage::encode);
                 });
     }
 
     private static void text(String text) {
-        DelayedId id = DelayedId.parse(text);
+        assertEquals(3, PresenceEvent.topic(text).levels().length); assertFalse(PresenceEvent.topic(text).hasControlCharacter()); DelayedId id = DelayedId.parse(text);
         if (id != null) {
             assertEquals(text, id.toString());
         }
