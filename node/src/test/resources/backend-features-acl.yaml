@@ -1,5 +1,7 @@
 rules:
   - allow: all
-    topics: ["#"]
+    topics: ["#", "$sparkplug/#"]
   - deny: all
     topics: ["secret/#"]
+  - deny: subscribe
+    topics: ["spBv1.0/secret/#"]

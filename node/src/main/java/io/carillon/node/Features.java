@@ -2,10 +2,12 @@ package io.carillon.node;
 
 import io.carillon.auth.Authorizer;
 import io.carillon.auth.DelayedAuthorizer;
+import io.carillon.auth.SparkplugAuthorizer;
 import io.carillon.auth.acl.FilterTemplate;
 import io.carillon.config.CarillonConfig;
 import io.carillon.config.node.AutoSubscribeKeys;
 import io.carillon.config.node.DelayedKeys;
+import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.SysKeys;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.QoS;
@@ -35,11 +37,11 @@ final class Features {
                         config.get(DelayedKeys.MAX_DELAY) / 1_000,
                         config.get(DelayedKeys.MAX_MESSAGES_PER_USER),
                         config.get(DelayedKeys.MAX_BYTES_PER_USER),
-                        config.get(DelayedKeys.MAX_BYTES)), () -> presence && level.isAtLeast(FeatureLevel.V2));
+                        config.get(DelayedKeys.MAX_BYTES)), () -> presence && level.isAtLeast(FeatureLevel.V2), config.get(MqttKeys.SPARKPLUG_AWARE));
     }
 
     /** Extends the ACL to the topics of the enabled features. */
     static Authorizer authorizer(CarillonConfig config, Authorizer rules) {
-        return config.get(DelayedKeys.ENABLED) ? new DelayedAuthorizer(rules) : rules;
+        Authorizer delayed = config.get(DelayedKeys.ENABLED) ? new DelayedAuthorizer(rules) : rules; return config.get(MqttKeys.SPARKPLUG_AWARE) ? new SparkplugAuthorizer(delayed) : delayed;
     }
 }

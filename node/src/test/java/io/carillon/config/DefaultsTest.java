@@ -125,6 +125,7 @@ final class DefaultsTest {
             mqtt.sessions.maxBytesPerUser 0
             mqtt.sessions.offlineInMemory 8192
             mqtt.sharedSubscriptions true
+            mqtt.sparkplugAware false
             mqtt.subscriptionIdentifiers true
             mqtt.topicAliasMax 32
             mqtt.validatePayloadFormat false

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BackendExamplesIT {
     private static final String SUBSCRIPTIONS = "server-side-subscriptions.md";
 
-    private static final String DELAYED = "delayed-publish.md"; private static final String PRESENCE = "presence.md";
+    private static final String DELAYED = "delayed-publish.md"; private static final String PRESENCE = "presence.md"; private static final String SPARKPLUG = "sparkplug.md";
 
     @TempDir Path directory;
 
@@ -88,13 +88,13 @@ final class BackendExamplesIT {
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
         settings.addAll(Manual.settings(SUBSCRIPTIONS, "Subscribe all clients"));
         settings.addAll(Manual.settings(DELAYED, "Configuration"));
-        settings.addAll(Manual.settings(PRESENCE, "Configuration")); return settings;
+        settings.addAll(Manual.settings(PRESENCE, "Configuration")); settings.addAll(Manual.settings(SPARKPLUG, "Configuration")); return settings;
     }
 
     private void beforeTheKill() throws IOException {
         run(SUBSCRIPTIONS, "Subscribe one client");
         connect(RawClient.durable("valve-1", MqttVersion.V5)).disconnect();
-        run(PRESENCE, "Example");
+        run(SPARKPLUG, "Example"); run(PRESENCE, "Example");
 connect(RawClient.ofOneConnection("doomed", MqttVersion.V5));
 awaitPresence("$SYS/presence/doomed {\"event\":\"connected");
 ctl("", "subscription", "add", "--client=lamp", "lights/#");
@@ -102,7 +102,7 @@ ctl("", "subscription", "add", "--client=lamp", "lights/#");
     }
 
     private void afterTheKill() throws IOException {
-        awaitPresence("$SYS/presence/doomed {\"event\":\"disconnected"); serverSideSubscriptionsDeliver();
+        awaitPresence("$SYS/presence/doomed {\"event\":\"disconnected"); serverSideSubscriptionsDeliver(); ctl("NBIRTH/edge-1", "retained", "list", "$sparkplug/certificates/#");
         assertEquals("lights/hall off", next(connect(RawClient.durable("lamp", MqttVersion.V5))));
     }
 

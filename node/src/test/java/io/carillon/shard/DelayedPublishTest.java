@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Delayed messages on one node, with a manual clock. */
 class DelayedPublishTest {
     static final ShardFeatures FEATURES =
-            new ShardFeatures(new DelaySettings(true, () -> true, 3_600, 200, 10_000, 15_000), () -> false);
+            new ShardFeatures(new DelaySettings(true, () -> true, 3_600, 200, 10_000, 15_000), () -> false, false);
 
     private TestNode node = start();
 

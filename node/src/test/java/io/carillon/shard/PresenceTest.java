@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Presence events across crashes, eviction and a full disk. */
 class PresenceTest {
-static final ShardFeatures FEATURES = new ShardFeatures(DelaySettings.OFF, () -> true);
+static final ShardFeatures FEATURES = new ShardFeatures(DelaySettings.OFF, () -> true, false);
 
 private TestNode node = TestNode.start(4, TestNode.evicting(TestNode.SETTINGS, 0).with(FEATURES));
 

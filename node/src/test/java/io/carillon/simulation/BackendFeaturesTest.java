@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The opt-in features under all kinds of faults, while clients come and go. */
 class BackendFeaturesTest {
-private static final ShardFeatures FEATURES = new ShardFeatures(new DelaySettings(true, () -> true, 60, 100_000, 1 << 24, 1 << 24), () -> true);
+private static final ShardFeatures FEATURES = new ShardFeatures(new DelaySettings(true, () -> true, 60, 100_000, 1 << 24, 1 << 24), () -> true, false);
 
 private final List<SimClient> steady = new ArrayList<>();
 private final List<SimClient> devices = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.carillon.admin.explain;
 
 import io.carillon.admin.explain.Steps.Check;
 import io.carillon.mqtt.packet.DelayedTopic;
+import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.outbox.PresenceEvent;
@@ -10,7 +11,8 @@ import io.carillon.shard.outbox.PresenceEvent;
 record FeatureSteps(ShardFeatures features, Steps steps) {
     void add(Topic topic) {
         if (DelayedTopic.hasPrefix(topic)) {
-            delayed(topic); } else if (topic.name().startsWith(PresenceEvent.PREFIX)) { presence(); } }
+            delayed(topic); } else if (topic.name().startsWith(PresenceEvent.PREFIX)) { presence(); } else if (SparkplugTopics.originalOf(topic) != null) {
+steps.passes(Check.FEATURE, features.sparkplug() ? "the broker retains the last message to " + SparkplugTopics.originalOf(topic) + " here, if it is a birth message" : "this is an ordinary topic, because mqtt.sparkplugAware is false"); } }
 
 private void presence() {
 if (features.presence().getAsBoolean()) { steps.passes(Check.FEATURE, "the broker publishes presence events to this topic at QoS 1"); }

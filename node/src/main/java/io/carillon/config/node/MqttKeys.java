@@ -362,5 +362,7 @@ public final class MqttKeys {
                     "1GiB",
                     "Maximum total size of retained messages on disk");
 
-    private MqttKeys() {}
+    public static final Key<Boolean> SPARKPLUG_AWARE = KEYS.clusterWide("mqtt.sparkplugAware", Types.BOOLEAN, "false", "Retain Sparkplug birth certificates under $sparkplug/certificates/");
+
+private MqttKeys() {}
 }

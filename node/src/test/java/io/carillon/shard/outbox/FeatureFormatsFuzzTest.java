@@ -3,12 +3,14 @@ package io.carillon.shard.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.mqtt.packet.DelayedTopic;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Author;
 import io.carillon.record.PendingMessage;
@@ -28,7 +30,7 @@ class FeatureFormatsFuzzTest {
                 "$delayed/15/a/b".getBytes(UTF_8),
                 "$delayed/99999999999/$".getBytes(UTF_8),
                 new DelayedId(7, -1).toString().getBytes(UTF_8),
-                new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(), new PendingMessage(
+                new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(), "spBv1.0/g/DBIRTH/e/d".getBytes(UTF_8), "$sparkplug/certificates/".getBytes(UTF_8), new PendingMessage(
                                 "ann",
                                 -5,
                                 message,
@@ -60,7 +62,7 @@ class FeatureFormatsFuzzTest {
         } catch (InvalidTopic _) {
             return;
         }
-        DelayedTopic delayed = DelayedTopic.parse(topic);
+        Topic certificate = SparkplugTopics.certificateOf(topic); if (certificate != null) { assertEquals(topic, SparkplugTopics.originalOf(certificate)); } assertNotEquals(topic, SparkplugTopics.originalOf(topic)); DelayedTopic delayed = DelayedTopic.parse(topic);
         if (delayed != null) {
             assertFalse(delayed.target().isReserved());
             assertEquals(
