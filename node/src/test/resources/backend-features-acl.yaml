@@ -5,3 +5,6 @@ rules:
     topics: ["secret/#"]
   - deny: subscribe
     topics: ["spBv1.0/secret/#"]
+  - client: [denied-true, denied-false]
+    deny: subscribe
+    topics: ["spBv1.0/jobs/#"]

@@ -76,7 +76,7 @@ final class Counters {
                         deliveryLoops.count(NetCount.CONNECTS_ACCEPTED)
                                 - deliveryLoops.count(NetCount.CLIENTS_GONE);
         return metrics.read(Metric.CONNECTIONS, connections::openConnections)
-                .read(Metric.SPARKPLUG_CERTIFICATES, core.router()::certificates).read(Metric.CLIENTS_CONNECTED, clients)
+                .read(Metric.SPARKPLUG_CERTIFICATES, core.router()::certificates).read(Metric.SHARED_REASSIGNED, () -> deliveryLoops.count(NetCount.SHARED_REASSIGNED) + shards.sharedReassigned.sum()).read(Metric.CLIENTS_CONNECTED, clients)
                 .read(
                         Metric.DROPPED_QUEUE_FULL,
                         () ->

@@ -14,6 +14,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientFeatures;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
+import io.carillon.shard.api.SharedSettings;
 import java.util.List;
 
 /** Translates the configuration of opt-in messaging features for the parts that implement them. */
@@ -37,7 +38,7 @@ final class Features {
                         config.get(DelayedKeys.MAX_DELAY) / 1_000,
                         config.get(DelayedKeys.MAX_MESSAGES_PER_USER),
                         config.get(DelayedKeys.MAX_BYTES_PER_USER),
-                        config.get(DelayedKeys.MAX_BYTES)), () -> presence && level.isAtLeast(FeatureLevel.V2), config.get(MqttKeys.SPARKPLUG_AWARE));
+                        config.get(DelayedKeys.MAX_BYTES)), () -> presence && level.isAtLeast(FeatureLevel.V2), config.get(MqttKeys.SPARKPLUG_AWARE), new SharedSettings(config.get(MqttKeys.SHARED_MAX_BACKLOG), config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)));
     }
 
     /** Extends the ACL to the topics of the enabled features. */

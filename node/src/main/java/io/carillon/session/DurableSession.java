@@ -89,7 +89,9 @@ public final class DurableSession {
         return Collections.unmodifiableMap(subscriptions);
     }
 
-    /** What its subscriptions take, as {@link SessionBytes} reckons. */
+    public boolean hasSharedSubscription() { return subscriptions.values().stream().anyMatch(each -> each.filter().isShared()); }
+
+/** What its subscriptions take, as {@link SessionBytes} reckons. */
     public long subscriptionBytes() {
         return subscriptionBytes;
     }

@@ -377,7 +377,10 @@ public final class Outbox {
                 && (queued.qos() == QoS.AT_LEAST_ONCE || queued.seq() >= sentSeq());
     }
 
-    /** Durable messages from a place on, for a reader that is not attached. They stay queued. */
+    /** Reads the message in flight under a packet identifier; empty if there is none. */
+public List<Queued> readInFlight(int packetId) { Sent sent = inflight.get(packetId); return sent == null ? List.of() : store.read(session, sent.seq(), sent.seq() + 1, 1, Long.MAX_VALUE); }
+
+/** Durable messages from a place on, for a reader that is not attached. They stay queued. */
     public List<Queued> peek(long fromSeq, int entriesMax, long bytesMax) {
         load();
         store.attached(session, true); // their chunks are needed again when they are passed on

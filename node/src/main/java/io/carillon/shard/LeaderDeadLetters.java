@@ -59,18 +59,13 @@ final class LeaderDeadLetters {
         if (letters == null) {
             return List.of();
         }
-        List<Queued> page =
-                shard.queues()
-                        .read(
+        return shard.queues().readSome(
                                 number(letters),
                                 fromSeq,
                                 toSeq,
                                 Math.min(max, DeadLetterQueues.PAGE_MAX),
                                 PAGE_BYTES);
-        // Removed entries count towards a page's bytes for as long as their chunk exists.
-        return page.isEmpty()
-                ? shard.queues().read(number(letters), fromSeq, toSeq, 1, Long.MAX_VALUE)
-                : page;
+        
     }
 
     List<Move> add(SinkSession queue, List<Move> moves) {

@@ -38,29 +38,25 @@ final class ClusterSharedGroup extends SharedGroup {
     }
 
     @Override
-    public @Nullable Target pick(@Nullable Subscriber exclude) {
-        Share[] now = shares;
-        Target connected = pick(now, true, exclude);
-        return connected == null ? pick(now, false, exclude) : connected;
-    }
+    boolean hasReadyMember() { return Arrays.stream(shares).anyMatch(share -> share.weight(Availability.READY) > 0); }
 
-    private @Nullable Target pick(Share[] now, boolean connected, @Nullable Subscriber exclude) {
+@Override @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted) { Share[] now = shares;
         int total = 0;
         for (Share share : now) {
-            total += share.weight(connected);
+            total += share.weight(wanted);
         }
         if (total == 0) {
             return null;
         }
         int place = Integer.remainderUnsigned((int) TURN.getAndAdd(this, 1), total);
         int first = 0;
-        while (first < now.length - 1 && place >= now[first].weight(connected)) {
-            place -= now[first].weight(connected);
+        while (first < now.length - 1 && place >= now[first].weight(wanted)) {
+            place -= now[first].weight(wanted);
             first++;
         }
         // Who is excluded or just gone is counted all the same: the next share takes it then.
         for (int i = 0; i < now.length; i++) {
-            Target target = now[(first + i) % now.length].take(connected, exclude);
+            Target target = now[(first + i) % now.length].take(wanted, exclude);
             if (target != null) {
                 return target;
             }
@@ -94,10 +90,10 @@ final class ClusterSharedGroup extends SharedGroup {
         return shares.length == 0;
     }
 
-    /** How many members of the party there are, or how many of them are connected. */
-    int count(int party, boolean connected) {
+    /** How many such members the party has. */
+    int count(int party, Availability wanted) {
         PartyShare share = shareOf(party);
-        return share == null ? 0 : share.weight(connected);
+        return share == null ? 0 : share.weight(wanted);
     }
 
     @Override
@@ -113,7 +109,7 @@ final class ClusterSharedGroup extends SharedGroup {
         if (replaced == null && subscriber.online()) {
             share.countConnected(1);
         }
-        return replaced;
+        share.setStalled(subscriber, subscriber.stalled()); return replaced;
     }
 
     @Override
@@ -128,7 +124,7 @@ final class ClusterSharedGroup extends SharedGroup {
         if (subscriber.online()) {
             share.countConnected(-1);
         }
-        if (share.members().isEmpty()) {
+        share.setStalled(subscriber, false); if (share.members().isEmpty()) {
             remove(subscriber);
         }
         return true;
@@ -142,7 +138,13 @@ final class ClusterSharedGroup extends SharedGroup {
         }
     }
 
-    /** Members elsewhere, so many from now on; returns true if their stand-in is new here. */
+    /** False if it is no member. */
+boolean stalledChanged(Subscriber subscriber) {
+PartyShare share = shareOf(deliveryLoops.partyOfLoop(subscriber.deliveryLoop()));
+if (share != null) { share.setStalled(subscriber, subscriber.stalled()); }
+return share != null; }
+
+/** Members elsewhere, so many from now on; returns true if their stand-in is new here. */
     boolean put(RemoteShare share) {
         return put(share.target().subscriber(), share);
     }

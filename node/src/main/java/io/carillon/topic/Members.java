@@ -60,10 +60,7 @@ final class Members extends SharedGroup {
     }
 
     @Override
-    public @Nullable Target pick(@Nullable Subscriber exclude) {
-        Target connected = pick(exclude, true);
-        return connected == null ? pick(exclude, false) : connected;
-    }
+    boolean hasReadyMember() { return next(members, 0, null, Availability.READY) >= 0; }
 
     /** {@inheritDoc} It is nobody's turn: who is asked for was chosen before. */
     @Override
@@ -84,14 +81,14 @@ final class Members extends SharedGroup {
      * The member whose turn it is. Takes time with the number of members passed over because they
      * are offline.
      *
-     * @param online true if it must be connected
+     
      * @return null if none is as it must be
      */
-    @Nullable Target pick(@Nullable Subscriber exclude, boolean online) {
+    @Override @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted) {
         while (true) {
             long start = turn;
             Targets now = members;
-            long next = next(now, start, exclude, online);
+            long next = next(now, start, exclude, wanted);
             if (next < 0) {
                 return null;
             }
@@ -104,7 +101,7 @@ final class Members extends SharedGroup {
 
     /** The place behind the next fitting member, or -1; comes round to the first once. */
     private static long next(
-            Targets members, long start, @Nullable Subscriber exclude, boolean online) {
+            Targets members, long start, @Nullable Subscriber exclude, Availability wanted) {
         Target[][] chunks = members.chunks();
         int chunk = chunkOf(start) < chunks.length ? chunkOf(start) : 0;
         int index = indexOf(start);
@@ -116,7 +113,7 @@ final class Members extends SharedGroup {
             }
             Target member = chunks[chunk][index++];
             seen++;
-            if (!member.isFor(exclude) && (!online || member.subscriber().online())) {
+            if (!member.isFor(exclude) && wanted.includes(member.subscriber())) {
                 return (long) chunk << 32 | index;
             }
         }

@@ -1,12 +1,14 @@
 package io.carillon.topic;
 
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The members of one party of this node. Changed by the writer, read by any thread. */
 final class PartyShare implements Share {
     private final int party;
     private final Members members;
-    private volatile int connected;
+    private volatile int connected; private final Set<Subscriber> stalled = new HashSet<>(0); private volatile int stalledCount;
 
     PartyShare(int party, Members members) {
         this.party = party;
@@ -21,20 +23,22 @@ final class PartyShare implements Share {
         return members;
     }
 
-    /** A member has come, gone, connected or disconnected. */
+    void setStalled(Subscriber member, boolean is) { if (is) { stalled.add(member); } else { stalled.remove(member); } stalledCount = stalled.size(); }
+
+/** A member has come, gone, connected or disconnected. */
     void countConnected(int change) {
         int before = connected; // the writer alone writes
         connected = before + change;
     }
 
     @Override
-    public int weight(boolean onlyConnected) {
+    public int weight(Availability wanted) {
         // A transient session ends with its connection.
-        return onlyConnected && party != DeliveryLoops.TRANSIENTS ? connected : members.size();
+        int count = wanted != Availability.ANY && party != DeliveryLoops.TRANSIENTS ? connected : members.size(); return wanted == Availability.READY ? Math.max(0, count - stalledCount) : count;
     }
 
     @Override
-    public @Nullable Target take(boolean onlyConnected, @Nullable Subscriber exclude) {
-        return members.pick(exclude, onlyConnected);
+    public @Nullable Target take(Availability wanted, @Nullable Subscriber exclude) {
+        return members.pick(exclude, wanted);
     }
 }

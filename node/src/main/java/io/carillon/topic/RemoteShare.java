@@ -3,14 +3,14 @@ package io.carillon.topic;
 import org.jspecify.annotations.Nullable;
 
 /** The members elsewhere that one stand-in stands for. Immutable. */
-record RemoteShare(Target target, int connected, int total) implements Share {
+record RemoteShare(Target target, int connected, int total, int stalled) implements Share {
     @Override
-    public int weight(boolean onlyConnected) {
-        return onlyConnected ? connected : total;
+    public int weight(Availability wanted) {
+        return switch (wanted) { case READY -> connected - stalled; case CONNECTED -> connected; case ANY -> total; };
     }
 
     @Override
-    public @Nullable Target take(boolean onlyConnected, @Nullable Subscriber exclude) {
-        return target.isFor(exclude) || weight(onlyConnected) == 0 ? null : target;
+    public @Nullable Target take(Availability wanted, @Nullable Subscriber exclude) {
+        return target.isFor(exclude) || weight(wanted) == 0 ? null : target;
     }
 }

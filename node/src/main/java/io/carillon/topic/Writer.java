@@ -133,7 +133,10 @@ final class Writer {
         }
     }
 
-    private @Nullable Target put(
+    void stalledChanged(Subscriber subscriber, @Nullable SharedGroup group) {
+if (group instanceof ClusterSharedGroup spread && spread.stalledChanged(subscriber)) { tellMembers(spread, subscriber); } }
+
+private @Nullable Target put(
             Node node, Target target, TopicFilter filter, byte[] pattern, boolean summarized) {
         Target replaced = node.find(target.subscriber());
         if (replaced != null && replaced.isLike(target)) {
@@ -231,8 +234,7 @@ final class Writer {
     private void tellMembers(SharedGroup group, Subscriber subscriber) {
         int party = partyOf(subscriber);
         if (party >= 0 && group instanceof ClusterSharedGroup spread) {
-            listener.members(
-                    party, group.filter(), spread.count(party, true), spread.count(party, false));
+            int connected = spread.count(party, Availability.CONNECTED); listener.members(party, group.filter(), connected, spread.count(party, Availability.ANY), connected - spread.count(party, Availability.READY));
         }
     }
 

@@ -124,6 +124,8 @@ final class DefaultsTest {
             mqtt.sessions.maxBytes 8589934592
             mqtt.sessions.maxBytesPerUser 0
             mqtt.sessions.offlineInMemory 8192
+            mqtt.shared.maxBacklog 1000
+            mqtt.shared.offlineTimeout 0
             mqtt.sharedSubscriptions true
             mqtt.sparkplugAware false
             mqtt.subscriptionIdentifiers true

@@ -17,6 +17,7 @@ import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.outbox.DelayedId;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Delayed messages on one node, with a manual clock. */
 class DelayedPublishTest {
     static final ShardFeatures FEATURES =
-            new ShardFeatures(new DelaySettings(true, () -> true, 3_600, 200, 10_000, 15_000), () -> false, false);
+            new ShardFeatures(new DelaySettings(true, () -> true, 3_600, 200, 10_000, 15_000), () -> false, false, SharedSettings.OFF);
 
     private TestNode node = start();
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.api.SinkSession;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Presence events across crashes, eviction and a full disk. */
 class PresenceTest {
-static final ShardFeatures FEATURES = new ShardFeatures(DelaySettings.OFF, () -> true, false);
+static final ShardFeatures FEATURES = new ShardFeatures(DelaySettings.OFF, () -> true, false, SharedSettings.OFF);
 
 private TestNode node = TestNode.start(4, TestNode.evicting(TestNode.SETTINGS, 0).with(FEATURES));
 

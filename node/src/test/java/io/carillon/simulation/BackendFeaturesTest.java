@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The opt-in features under all kinds of faults, while clients come and go. */
 class BackendFeaturesTest {
-private static final ShardFeatures FEATURES = new ShardFeatures(new DelaySettings(true, () -> true, 60, 100_000, 1 << 24, 1 << 24), () -> true, false);
+private static final ShardFeatures FEATURES = new ShardFeatures(new DelaySettings(true, () -> true, 60, 100_000, 1 << 24, 1 << 24), () -> true, false, SharedSettings.OFF);
 
 private final List<SimClient> steady = new ArrayList<>();
 private final List<SimClient> devices = new ArrayList<>();

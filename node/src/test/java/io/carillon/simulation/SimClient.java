@@ -35,6 +35,9 @@ final class SimClient {
 /** Gets the messages; by default the record that checks the usual promises. */
 Consumer<Publish> application;
 
+/** False for a client that hangs. */
+boolean acknowledges = true;
+
     SimClient(World world, Ledger ledger, Profile profile) {
         this.world = world;
         this.ledger = ledger;
@@ -195,7 +198,7 @@ Consumer<Publish> application;
         if (kept.isNew(publish)) {
             application.accept(publish);
         }
-        switch (publish.qos()) {
+        if (!acknowledges) { return; } switch (publish.qos()) {
             case AT_MOST_ONCE -> {}
             case AT_LEAST_ONCE -> send(new Puback(publish.packetId()));
             case EXACTLY_ONCE -> send(new Pubrec(publish.packetId(), ReasonCode.SUCCESS));

@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Unsubscribe;
@@ -24,6 +25,7 @@ import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.SessionOwner;
 import io.carillon.shard.api.SessionState;
+import io.carillon.shard.api.SharedSettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -149,12 +151,15 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
     private void drop(Publish packet, NetCount count, DropRecord.Reason reason) {
         connection.count(count);
         connection.decided(packet.message().topic().name(), packet.qos(), reason);
-        switch (packet.qos()) {
+        // A QoS 2 message that the client may already have goes to nobody else [MQTT-4.8.2-5].
+boolean reassign = reason == DropRecord.Reason.NOT_ALLOWED && !(packet.dup() && packet.qos() == QoS.EXACTLY_ONCE);
+String mark = reassign ? SharedSettings.DENIED : null;
+switch (packet.qos()) {
             case AT_MOST_ONCE -> {}
             case AT_LEAST_ONCE ->
-                    fromClient(new Puback(packet.packetId(), ReasonCode.QUOTA_EXCEEDED));
+                    fromClient(new Puback(packet.packetId(), ReasonCode.QUOTA_EXCEEDED, mark, UserProperties.NONE));
             case EXACTLY_ONCE ->
-                    fromClient(new Pubrec(packet.packetId(), ReasonCode.QUOTA_EXCEEDED));
+                    fromClient(new Pubrec(packet.packetId(), ReasonCode.QUOTA_EXCEEDED, mark, UserProperties.NONE));
         }
     }
 

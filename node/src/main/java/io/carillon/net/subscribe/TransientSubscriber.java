@@ -21,8 +21,10 @@ import io.carillon.session.Share;
 import io.carillon.session.TransientSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SessionState;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.topic.Target;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +47,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private final TransientSession session;
     private final PoisonWatch poison;
     private @Nullable RetainedFeed retained;
-    private volatile boolean online = true;
+    private volatile boolean online = true; private volatile boolean stalled; private boolean denied;
 
     /** What this session's queue counts for in the memory of the loop. */
     private long accountedBytes;
@@ -110,7 +112,13 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return online;
     }
 
-    @Override
+    @Override public boolean stalled() { return stalled; }
+
+private void updateStalled() {
+boolean now = denied || broker.features().shards().shared().isBacklogged(session.waiting(), stalled);
+if (now != stalled) { stalled = now; broker.topics().stalledChanged(this, session.subscriptions()); } }
+
+@Override
     public void deliver(Publication publication, Target target) {
         try {
             if (!online) {
@@ -182,7 +190,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         if (obstacle == null) {
             connection.publishSent();
         } else {
-            dropped(message, qos, obstacle);
+            dropped(new Delivery(message, qos, retain, identifiers, share), obstacle);
         }
         return obstacle;
     }
@@ -269,7 +277,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         accountedBytes = waiting;
         int inFlight = session.inFlight();
         connection.deliveryLoop().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
-        accountedInFlight = inFlight;
+        accountedInFlight = inFlight; updateStalled();
     }
 
     /** How the session stands, and what that message would meet. */
@@ -313,8 +321,19 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
 
     @Override
     public void dropped(Delivery delivery, DropListener.Cause cause) {
-        dropped(delivery.message(), delivery.qos(), cause);
+        Share share = delivery.share();
+if (share != null && cause == DropListener.Cause.NOT_ALLOWED) {
+skipForAWhile();
+if (broker.topics().hasReadyMember(share.filter())) { connection.count(NetCount.SHARED_REASSIGNED); reassign(delivery.message(), share); return; }
+}
+dropped(delivery.message(), delivery.qos(), cause);
     }
+
+private void skipForAWhile() {
+if (!denied) { denied = true; updateStalled();
+var _ = connection.deliveryLoop().loop().schedule(() -> { denied = false; updateStalled(); }, SharedSettings.DENIED_MILLIS, TimeUnit.MILLISECONDS); } }
+
+private void reassign(Message message, Share share) { passOn(new Publication(message, share.publishedQos(), share.publishedRetain(), share.publisherId()), share.filter()); }
 
     private void dropped(Message message, QoS qos, DropListener.Cause cause) {
         connection.decided(message.topic().name(), qos, DropRecord.Reason.of(cause));
@@ -338,13 +357,7 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         for (Delivery delivery : session.leave()) {
             Share share = delivery.share();
             if (share != null) {
-                passOn(
-                        new Publication(
-                                delivery.message(),
-                                share.publishedQos(),
-                                share.publishedRetain(),
-                                share.publisherId()),
-                        share.filter());
+                reassign(delivery.message(), share);
             }
         }
         account();

@@ -9,14 +9,15 @@ import java.nio.ByteBuffer;
  *
  * @param connected those with a client that is connected
  * @param total all, at least 1
+ * @param stalled connected ones that should be skipped
  */
-record MemberCount(int connected, int total) {
-    private static final MemberCount ONE = new MemberCount(1, 1);
+record MemberCount(int connected, int total, int stalled) {
+    private static final MemberCount ONE = new MemberCount(1, 1, 0);
 
-    /** Two numbers of four bytes; whatever a later release adds comes behind them. */
+    /** Numbers of four bytes, of which earlier releases know two; whatever a later release adds comes behind them. */
     Attributes toAttributes() {
         return Attributes.of(
-                ByteBuffer.allocate(2 * Integer.BYTES).putInt(connected).putInt(total).array());
+                ByteBuffer.allocate(3 * Integer.BYTES).putInt(connected).putInt(total).putInt(stalled).array());
     }
 
     /** The count that came with a filter; one connected member if it makes no sense. */
@@ -26,9 +27,9 @@ record MemberCount(int connected, int total) {
             return ONE;
         }
         int connected = bytes.getInt();
-        int total = bytes.getInt();
+        int total = bytes.getInt(); int stalled = bytes.remaining() < Integer.BYTES ? 0 : bytes.getInt();
         return connected < 0 || total < 1 || connected > total
                 ? ONE
-                : new MemberCount(connected, total);
+                : new MemberCount(connected, total, Math.clamp(stalled, 0, connected));
     }
 }

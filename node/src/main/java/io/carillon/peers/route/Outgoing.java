@@ -44,12 +44,12 @@ final class Outgoing implements FilterListener {
     }
 
     @Override
-    public void members(int party, TopicFilter sharedFilter, int connected, int total) {
+    public void members(int party, TopicFilter sharedFilter, int connected, int total, int stalled) {
         String text = sharedFilter.text();
         if (total == 0) {
             mailbox.add(() -> withdraw(party, text));
         } else {
-            Attributes count = new MemberCount(connected, total).toAttributes();
+            Attributes count = new MemberCount(connected, total, stalled).toAttributes();
             mailbox.add(() -> announce(party, text, count));
         }
     }

@@ -6,6 +6,6 @@ import java.util.function.BooleanSupplier;
  *
  * @param presence whether new connections of this node get events; depends on the feature level
  */
-public record ShardFeatures(DelaySettings delayed, BooleanSupplier presence, boolean sparkplug) {
-    public static final ShardFeatures NONE = new ShardFeatures(DelaySettings.OFF, () -> false, false);
+public record ShardFeatures(DelaySettings delayed, BooleanSupplier presence, boolean sparkplug, SharedSettings shared) {
+    public static final ShardFeatures NONE = new ShardFeatures(DelaySettings.OFF, () -> false, false, SharedSettings.OFF);
 }

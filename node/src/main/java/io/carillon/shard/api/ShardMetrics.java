@@ -15,7 +15,7 @@ public final class ShardMetrics {
     public final LongAdder droppedOffline = new LongAdder();
     public final LongAdder duplicates = new LongAdder();
     public final LongAdder takeovers = new LongAdder();
-    public final LongAdder wills = new LongAdder();
+    public final LongAdder sharedReassigned = new LongAdder(); public final LongAdder wills = new LongAdder();
     public final LongAdder sessionsExpired = new LongAdder();
     public final LongAdder subscriptionsTooMany = new LongAdder();
     public final LongAdder subscriptionsTooLong = new LongAdder();

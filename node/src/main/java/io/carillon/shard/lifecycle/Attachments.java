@@ -396,7 +396,7 @@ sessions.disconnected(client, dropWill, end.sessionExpirySeconds());
     /** Shared subscriptions prefer members that are connected, on other nodes too. */
     private void online(DurableSubscriber subscriber, boolean online) {
         subscriber.online(online);
-        shard.trie().onlineChanged(subscriber, subscriber.session().subscriptions().values());
+        shard.trie().onlineChanged(subscriber, subscriber.session().subscriptions().values()); subscriber.updateStalled(shard);
     }
 
     /**

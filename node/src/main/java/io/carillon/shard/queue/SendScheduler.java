@@ -67,7 +67,7 @@ public final class SendScheduler {
                 if (shard.queues().isMemoryFull()) {
                     forgetReadAhead();
                 }
-                settle(client, session);
+                settle(client, session); client.requireSubscriber().updateStalled(shard);
                 Client.Feed feed = client.feed;
                 if (feed != null) {
                     feed.resume();

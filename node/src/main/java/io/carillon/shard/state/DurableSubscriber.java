@@ -1,6 +1,7 @@
 package io.carillon.shard.state;
 
 import io.carillon.session.DurableSession;
+import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.topic.Partitions;
 import io.carillon.topic.Subscriber;
@@ -14,7 +15,7 @@ public final class DurableSubscriber implements Subscriber {
     private final @Nullable SinkQueue sink;
     private final Partitions partitions;
     private volatile boolean online;
-    private boolean left;
+    private volatile boolean stalled; private boolean denied; private boolean left;
     private boolean evicted;
 
     /** The number of its next broadcast, or -1 until that is read. On its shard's loop. */
@@ -89,4 +90,16 @@ public final class DurableSubscriber implements Subscriber {
     public boolean online() {
         return online;
     }
+
+@Override public boolean stalled() { return stalled; }
+
+/** Call when its backlog or its connection has changed. */
+public void updateStalled(ShardContext shard) {
+long unsent = session.outbox().messages() - session.outbox().inflight();
+boolean now = online && (denied || shard.settings().features().shared().isBacklogged(unsent, stalled));
+if (now != stalled) { stalled = now; shard.trie().stalledChanged(this, session.subscriptions().values()); } }
+
+/** Its ACL has denied a message of a shared subscription. */
+public void skipForAWhile(ShardContext shard) {
+if (!denied) { denied = true; updateStalled(shard); shard.schedule(SharedSettings.DENIED_MILLIS, () -> { denied = false; updateStalled(shard); }); } }
 }

@@ -1,0 +1,21 @@
+package io.carillon.shard.api;
+
+
+/**
+ * When members of shared subscriptions are passed over.
+ *
+ * @param backlogMax unsent messages; 0 for no limit
+ * @param offlineMillis until others get a member's backlog; 0 for never
+ */
+public record SharedSettings(long backlogMax, long offlineMillis) {
+public static final SharedSettings OFF = new SharedSettings(0, 0);
+
+/** How long a member is skipped after its ACL denied a message. */
+public static final long DENIED_MILLIS = 10_000;
+
+/** The Reason String by which a connection reports that to its session. No client can send it. */
+public static final String DENIED = "\0";
+
+/** A stalled member recovers at half the limit, since each change is announced to all nodes. */
+public boolean isBacklogged(long unsent, boolean stalled) { return backlogMax > 0 && (stalled ? unsent > backlogMax / 2 : unsent >= backlogMax); }
+}
