@@ -18,6 +18,7 @@ import { topics } from './pages/topics.js';
 import { trace } from './pages/trace.js';
 import { userImport } from './pages/user-import.js';
 import { users } from './pages/users.js';
+import { workQueues } from './pages/work-queues.js';
 import { html, render } from './toolkit.js';
 import { View } from './view.js';
 
@@ -36,6 +37,7 @@ const PAGES = [
   { path: 'client', title: 'Client', open: client, below: 'clients' },
   { path: 'topics', title: 'Topics', open: topics },
   { path: 'delayed', title: 'Delayed messages', open: delayed, below: 'topics' },
+  { path: 'work-queues', title: 'Work queues', open: workQueues, below: 'topics' },
   { path: 'explain', title: 'Explain', open: explain },
   { path: 'trace', title: 'Trace', open: trace, needs: 'DiagnosisService/Trace' },
   { path: 'sinks', title: 'Sinks and bridges', open: sinks },

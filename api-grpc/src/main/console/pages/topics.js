@@ -19,7 +19,11 @@ export function topics(view) {
     ...(may('MessageService/Publish') ? [publish(view)] : []),
     ...(may('MessageService/Subscribe') ? [subscribe(view)] : []),
   ];
-  const title = heading('Topics', html`<a href="#/delayed">Delayed messages</a>`);
+  const title = heading(
+    'Topics',
+    html`<a href="#/delayed">Delayed messages</a>`,
+    html`<a href="#/work-queues">Work queues</a>`,
+  );
   view.show(() => html`${title}${parts.map((part) => part())}`);
 }
 

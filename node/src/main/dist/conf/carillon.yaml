@@ -272,6 +272,13 @@ mqtt:
     #maxMessages: 1000000
     # Maximum total size of retained messages on disk
     #maxBytes: 1GiB
+  # Retain Sparkplug birth certificates under $sparkplug/certificates/
+  #sparkplugAware: false
+  shared:
+    # Unsent messages at which a member of a shared subscription is skipped while another member has fewer
+    #maxBacklog: 1000
+    # Time after which an offline member's QoS 1 messages go to connected members
+    #offlineTimeout: off
 
 # MQTT-SN listeners (mqttsn and mqttsns). The mqtt settings also apply to their clients.
 mqttsn:
@@ -418,6 +425,24 @@ delayed:
   #maxBytesPerUser: 256MiB
   # Total size of the pending messages in the shards that a node leads
   #maxBytes: 4GiB
+
+# Shared subscription groups with a queue of their own, by name. Set the same on all nodes.
+workQueues:
+  #backends:
+    # Topics to queue; required. Workers subscribe to $share/NAME/FILTER
+    #filter: jobs/#
+    # How a worker is chosen: round-robin, least-loaded, sticky-topic or sticky-publisher
+    #strategy: round-robin
+    # Unacknowledged messages per worker
+    #maxInflight: 64
+    # Time that a worker may spend on one message before it is disconnected
+    #ackTimeout: 5m
+    # Failed deliveries after which a message becomes a dead letter
+    #maxDeliveries: 5
+    # Capacity of the queue, and of its dead-letter queue
+    #maxMessages: 1000000
+    # The same in bytes
+    #maxBytes: 1GiB
 
 # Bridges to other brokers, by name.
 bridges:
@@ -614,10 +639,12 @@ http:
   # HOST:PORT of /metrics, /health/live and /health/ready, which are unauthenticated
   #bind: 127.0.0.1:9464
 
-# Broker statistics under $SYS.
+# Broker statistics and events under $SYS.
 sys:
   # Update interval of the $SYS topics; off disables them
   #interval: 10s
+  # Publish an event to $SYS/presence/CLIENT when a client connects or disconnects
+  #presence: false
 
 # Logging to standard output.
 log:

@@ -168,6 +168,15 @@ test('a delayed message is listed and deleted', async () => {
   await sees(tab, 'No pending messages.');
 });
 
+test('a work queue shows its backlog', async () => {
+  await publisher.publishAsync('jobs/resize', 'x', { qos: 1 });
+  const tab = await open('work-queues');
+  await press(rowOf(tab, '$share/jobs/jobs/#'), 'Replay');
+  await sees(tab, 'Dead letters replayed: 0.');
+  await follow(tab, '1');
+  await sees(part(tab, 'Queue'), 'jobs/resize');
+});
+
 test('retained messages are a tree; what is published is seen live, and deleted', async () => {
   const tab = await open('topics');
   await press(tab, 'Subscribe');

@@ -22,6 +22,8 @@ const REQUESTS = {
   delete_subscriptions: { clientId: 'api-2', filter: 'rest' },
   ClientService_AddSubscription: { clientId: 'api-2', filter: 'rpc' },
   ClientService_RemoveSubscription: { clientId: 'api-2', filter: 'rpc' },
+  post_work_queues_name_replay: { name: 'jobs' },
+  WorkQueueService_ReplayWorkQueue: { name: 'jobs' },
   ClientService_GetClient: { clientId: 'api-2' },
   ClientService_DisconnectClient: { clientId: 'api-3' },
   ClientService_DeleteSession: { clientId: 'api-3' },

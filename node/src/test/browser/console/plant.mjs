@@ -45,6 +45,7 @@ export class Plant {
       'storage.fsync=os',
       'cluster.shards=6',
       'delayed.enabled=true',
+      'workQueues.jobs.filter=jobs/#',
       'listeners.sensors.type=mqttsn',
       `listeners.sensors.bind=${this.host}:0`,
       'sinks.alarms.topics=alarms/#',

@@ -14,7 +14,14 @@ async function subscribe() {
 }
 
 const live = await subscribe();
-const edge = sparkplug.newClient({ serverUrl, username: '', password: '', groupId: 'mill', edgeNode: 'npm', clientId: 'npm-edge' });
+const edge = sparkplug.newClient({
+  serverUrl,
+  username: '',
+  password: '',
+  groupId: 'mill',
+  edgeNode: 'npm',
+  clientId: 'npm-edge',
+});
 await once(edge, 'birth');
 edge.publishNodeBirth(birth('rpm', 1450));
 edge.publishDeviceBirth('pump', birth('bar', 6));

@@ -17,6 +17,7 @@ import io.carillon.check.load.LoadContext;
 import io.carillon.check.load.PresenceWorkload;
 import io.carillon.check.load.RetainedProbe;
 import io.carillon.check.load.SinkService;
+import io.carillon.check.load.WorkQueueWorkload;
 import io.carillon.check.nemesis.CommandTarget;
 import io.carillon.check.nemesis.ExternalFaults;
 import io.carillon.check.nemesis.FaultKind.Requirement;
@@ -119,7 +120,13 @@ final class Check {
             sink = new SinkService(lan == null ? "127.0.0.1" : lan.ownAddress(), run);
             settings.addAll(sink.settings());
         }
-        if (options.presence) { settings.add(PresenceWorkload.SETTING); } if (!options.noRevocations) {
+        if (options.presence) {
+            settings.add(PresenceWorkload.SETTING);
+        }
+        if (options.workQueue) {
+            settings.addAll(WorkQueueWorkload.settings(run));
+        }
+        if (!options.noRevocations) {
             accessAdmin = new AccessAdmin(options.work);
             settings.addAll(accessAdmin.settings());
         }
@@ -159,12 +166,21 @@ final class Check {
             if (usage != null) {
                 usage.recordBaseline();
             }
+            WorkQueueWorkload workers = options.workQueue ? new WorkQueueWorkload(context) : null;
+            if (workers != null) {
+                workers.start();
+            }
             Fleet fleet = startFleet(context, usage);
             if (sink != null) {
                 sink.open(context);
             }
             Load load = new Load(context, plans, options.seed);
-            PresenceWorkload presence = options.presence ? new PresenceWorkload(context, load) : null; if (presence != null) { presence.start(GATHER_MILLIS_MAX); } if (!load.connectAll(GATHER_MILLIS_MAX)) {
+            PresenceWorkload presence =
+                    options.presence ? new PresenceWorkload(context, load) : null;
+            if (presence != null) {
+                presence.start(GATHER_MILLIS_MAX);
+            }
+            if (!load.connectAll(GATHER_MILLIS_MAX)) {
                 throw new HarnessException(
                         "some clients could not connect or subscribe: " + load.waiting());
             }
@@ -189,10 +205,18 @@ final class Check {
                     access.settle(settleMillis);
                 }
             }
-            if (presence != null) { presence.settle(settleMillis); } load.end();
+            if (presence != null) {
+                presence.settle(settleMillis);
+            }
+            load.end();
             boolean fleetDeleted = fleet == null || delete(fleet);
-            if (usage != null && fleetDeleted) {
-                drain(context, plans, usage, settleMillis);
+            boolean deleted = usage != null && fleetDeleted && deleteSessions(context, plans);
+            if (workers
+                    != null) { // last, because deleting retained messages publishes to their queue
+                workers.finish(load, settleMillis);
+            }
+            if (usage != null && deleted) {
+                awaitDrained(usage, settleMillis);
             }
             clock.shutdownNow();
         }
@@ -254,16 +278,20 @@ final class Check {
         }
     }
 
-    private static void drain(
-            LoadContext context, List<ClientPlan> plans, ResourceUsage usage, long settleMillis)
+    private static boolean deleteSessions(LoadContext context, List<ClientPlan> plans)
             throws InterruptedException {
         log("deleting all sessions");
+        boolean deleted = Drain.endAllSessions(context, plans);
+        if (!deleted) {
+            log("skipping the check for leaks: some sessions could not be deleted");
+        }
+        return deleted;
+    }
+
+    private static void awaitDrained(ResourceUsage usage, long settleMillis)
+            throws InterruptedException {
         try {
-            if (Drain.endAllSessions(context, plans)) {
-                usage.awaitDrained(settleMillis);
-            } else {
-                log("skipping the check for leaks: some sessions could not be deleted");
-            }
+            usage.awaitDrained(settleMillis);
         } catch (HarnessException e) {
             log("cannot read the nodes' resource usage: " + e.getMessage());
         }

@@ -120,7 +120,13 @@ final class CheckOptions {
     @Option(names = "--sink", description = "also checks an HTTP sink against a built-in endpoint")
     boolean sink;
 
-@Option(names = "--presence", description = "also checks presence events") boolean presence;
+    @Option(names = "--presence", description = "also checks presence events")
+    boolean presence;
+
+    @Option(
+            names = "--work-queue",
+            description = "also checks a work queue whose workers keep dying")
+    boolean workQueue;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "configures nodes; repeatable")
     List<String> settings = new ArrayList<>();
@@ -213,7 +219,10 @@ final class CheckOptions {
         require(
                 faultsFrom.isEmpty() || !ownsBrokers,
                 "--faults-from takes --brokers that this program does not disturb itself");
-        require(!presence || (brokers.isEmpty() && otherProgram == null), "--presence is for nodes of this release that this program starts itself"); require(!sink || brokers.isEmpty(), "--sink is for nodes that this program starts itself");
+        require(
+                !(presence || workQueue) || (brokers.isEmpty() && otherProgram == null),
+                "--presence and --work-queue are for nodes of this release that this program starts itself");
+        require(!sink || brokers.isEmpty(), "--sink is for nodes that this program starts itself");
         require(
                 picture.isEmpty() || Drawing.canWrite(picture),
                 "--picture takes a name that ends with .svg or .png");

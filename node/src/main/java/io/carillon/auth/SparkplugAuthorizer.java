@@ -5,23 +5,49 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 
-/** Lets no client write a birth certificate, and only those read it that may also read the original. */
-@AnyThread public record SparkplugAuthorizer(Authorizer rules) implements ForwardingAuthorizer {
-@Override public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-return SparkplugTopics.originalOf(topic) == null && rules.mayPublish(identity, topic, qos, retain); }
+/**
+ * Lets no client write a birth certificate, and only those read it that may also read the original.
+ */
+@AnyThread
+public record SparkplugAuthorizer(Authorizer rules) implements ForwardingAuthorizer {
+    @Override
+    public boolean mayPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
+        return SparkplugTopics.originalOf(topic) == null
+                && rules.mayPublish(identity, topic, qos, retain);
+    }
 
-@Override public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
-return SparkplugTopics.originalOf(topic) == null ? rules.whyPublish(identity, topic, qos, retain) : new AccessDecision(false, "only the broker publishes Sparkplug certificates"); }
+    @Override
+    public AccessDecision whyPublish(Identity identity, Topic topic, QoS qos, boolean retain) {
+        return SparkplugTopics.originalOf(topic) == null
+                ? rules.whyPublish(identity, topic, qos, retain)
+                : new AccessDecision(false, "only the broker publishes Sparkplug certificates");
+    }
 
-@Override public boolean mayReceive(Identity identity, Topic topic) { return mayReadOriginal(identity, topic) && rules.mayReceive(identity, topic); }
+    @Override
+    public boolean mayReceive(Identity identity, Topic topic) {
+        return mayReadOriginal(identity, topic) && rules.mayReceive(identity, topic);
+    }
 
-@Override public AccessDecision whyReceive(Identity identity, Topic topic) {
-return mayReadOriginal(identity, topic) ? rules.whyReceive(identity, topic) : new AccessDecision(false, "it may not read the original, " + SparkplugTopics.originalOf(topic)); }
+    @Override
+    public AccessDecision whyReceive(Identity identity, Topic topic) {
+        return mayReadOriginal(identity, topic)
+                ? rules.whyReceive(identity, topic)
+                : new AccessDecision(
+                        false,
+                        "it may not read the original, " + SparkplugTopics.originalOf(topic));
+    }
 
-@Override public boolean filtersDeliveries(Identity identity) { return !rules.allowsAll(identity); }
+    @Override
+    public boolean filtersDeliveries(Identity identity) {
+        return !rules.allowsAll(identity);
+    }
 
-/** Ordered rules decide separately on subscribing and receiving. */
-private boolean mayReadOriginal(Identity identity, Topic topic) {
-Topic original = SparkplugTopics.originalOf(topic);
-return original == null || (rules.mayReceive(identity, original) && rules.maySubscribe(identity, Authorizer.filterOf(original), QoS.AT_MOST_ONCE)); }
+    /** Ordered rules decide separately on subscribing and receiving. */
+    private boolean mayReadOriginal(Identity identity, Topic topic) {
+        Topic original = SparkplugTopics.originalOf(topic);
+        return original == null
+                || (rules.mayReceive(identity, original)
+                        && rules.maySubscribe(
+                                identity, Authorizer.filterOf(original), QoS.AT_MOST_ONCE));
+    }
 }

@@ -32,6 +32,7 @@ import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.NodeKeys;
 import io.carillon.config.node.StorageKeys;
 import io.carillon.config.node.SysKeys;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyTable;
 import io.carillon.config.schema.Problems;
@@ -71,6 +72,7 @@ public record CarillonConfig(
         Optional<StatefulSetConfig> statefulSet,
         Optional<PeerTlsConfig> clusterTls,
         List<ClientClassConfig> classes,
+        List<WorkQueueConfig> workQueues,
         Map<String, BridgeConfig> bridges,
         Map<String, SinkConfig> sinks,
         AdminConfig admin,
@@ -120,6 +122,7 @@ public record CarillonConfig(
                                     "Server-side subscriptions for every connecting client. Set the same on all nodes.",
                                     AutoSubscribeKeys.KEYS),
                             Section.of("delayed", "Delayed publish.", DelayedKeys.KEYS),
+                            WorkQueueConfig.SECTION,
                             BridgeKeys.SECTION,
                             SinkKeys.SECTION,
                             Section.of(
@@ -132,7 +135,10 @@ public record CarillonConfig(
                                     "http",
                                     "Metrics for Prometheus and health checks.",
                                     HttpKeys.KEYS),
-                            Section.of("sys", "Broker statistics and events under $SYS.", SysKeys.KEYS),
+                            Section.of(
+                                    "sys",
+                                    "Broker statistics and events under $SYS.",
+                                    SysKeys.KEYS),
                             Section.of("log", "Logging to standard output.", LogConfig.KEYS)));
 
     static CarillonConfig from(Values values, MemoryBudget memory, Problems problems) {
@@ -155,6 +161,7 @@ public record CarillonConfig(
                 StatefulSetConfig.from(values),
                 PeerTlsConfig.from(values),
                 ClientClassConfig.from(values, problems),
+                WorkQueueConfig.from(values, problems),
                 BridgeKeys.from(values, problems),
                 SinkKeys.from(values, problems),
                 AdminConfig.from(values, problems),
@@ -191,6 +198,13 @@ public record CarillonConfig(
         texts.put("sinks", new TreeSet<>(sinks.keySet()).toString());
         sinks.forEach(
                 (name, each) -> texts.put("sinks." + name + ".topics", each.topics().toString()));
+        texts.put(
+                "workQueues",
+                workQueues.stream()
+                        .map(each -> each.name() + " " + each.filter())
+                        .sorted()
+                        .toList()
+                        .toString());
         return texts;
     }
 

@@ -7,6 +7,7 @@ import io.carillon.config.listener.ListenerKeys;
 import io.carillon.config.listener.ListenerType;
 import io.carillon.config.listener.ProxyKeys;
 import io.carillon.config.node.ClientClassConfig;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.InvalidValue;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.Section;
@@ -53,7 +54,9 @@ final class ReferenceFile {
             if (section.equals(ListenerKeys.SECTION)) {
                 listeners(yaml);
             }
-            if (section.equals(BridgeKeys.SECTION) || section.equals(ClientClassConfig.SECTION)) {
+            if (section.equals(BridgeKeys.SECTION)
+                    || section.equals(ClientClassConfig.SECTION)
+                    || section.equals(WorkQueueConfig.SECTION)) {
                 String name = section.equals(BridgeKeys.SECTION) ? "plant" : "backends";
                 for (Key<?> key : section.keys()) {
                     entry(yaml, key, key.path(name), key.example(), Style.NAME_COMMENTED, true);

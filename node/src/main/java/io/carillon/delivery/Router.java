@@ -35,7 +35,9 @@ public final class Router implements MessageRouter, ShardRouter {
     private final TopicTrie trie;
     private final DeliveryLoop[] eventLoops;
     private final ShardDelivery shardDelivery;
-    private final DelaySettings delays; private final boolean sparkplug; private final LongAdder certificates = new LongAdder();
+    private final DelaySettings delays;
+    private final boolean sparkplug;
+    private final LongAdder certificates = new LongAdder();
 
     /**
      * The router of a node.
@@ -53,7 +55,8 @@ public final class Router implements MessageRouter, ShardRouter {
             List<? extends DeliveryLoop> eventLoops,
             ShardDelivery shardDelivery,
             ShardFeatures features) {
-        this.delays = features.delayed(); this.sparkplug = features.sparkplug();
+        this.delays = features.delayed();
+        this.sparkplug = features.sparkplug();
         this.trie = trie;
         this.eventLoops = eventLoops.toArray(DeliveryLoop[]::new);
         this.shardDelivery = shardDelivery;
@@ -82,29 +85,57 @@ public final class Router implements MessageRouter, ShardRouter {
             return delay(publication, receipt);
         }
         Topic certificate = sparkplug ? SparkplugTopics.certificateOf(topic) : null;
-if (certificate != null) { routeBirth(publication, certificate, selection, receipt); return null; }
-return routePlain(publication, known, selection, receipt); }
+        if (certificate != null) {
+            routeBirth(publication, certificate, selection, receipt);
+            return null;
+        }
+        return routePlain(publication, known, selection, receipt);
+    }
 
-/**
- * The certificate has QoS 1 so that it survives a failover, and no author, whose ACL would not allow its topic.
- */
-private void routeBirth(Publication birth, Topic certificate, SharedSelection selection, @Nullable Receipt receipt) {
-certificates.increment();
-PublishReceipt both = new PublishReceipt(receipt == null ? _ -> {} : receipt);
-Message sent = birth.message();
-Message copy = new Message(certificate, sent.payload(), sent.properties(), sent.expiresAtMillis());
-publishRetained(new Publication(copy, QoS.AT_LEAST_ONCE, true, birth.publisherId(), birth.attachment(), null), SharedSelection.NONE, both.share());
-ReasonCode outcome = routePlain(birth, null, selection, receipt == null ? null : both.share());
-if (receipt != null && outcome != null) { both.done(outcome); }
-both.seal();
-}
+    /**
+     * The certificate has QoS 1 so that it survives a failover, and no author, whose ACL would not
+     * allow its topic.
+     */
+    private void routeBirth(
+            Publication birth,
+            Topic certificate,
+            SharedSelection selection,
+            @Nullable Receipt receipt) {
+        certificates.increment();
+        PublishReceipt both = new PublishReceipt(receipt == null ? _ -> {} : receipt);
+        Message sent = birth.message();
+        Message copy =
+                new Message(certificate, sent.payload(), sent.properties(), sent.expiresAtMillis());
+        publishRetained(
+                new Publication(
+                        copy,
+                        QoS.AT_LEAST_ONCE,
+                        true,
+                        birth.publisherId(),
+                        birth.attachment(),
+                        null),
+                SharedSelection.NONE,
+                both.share());
+        ReasonCode outcome =
+                routePlain(birth, null, selection, receipt == null ? null : both.share());
+        if (receipt != null && outcome != null) {
+            both.done(outcome);
+        }
+        both.seal();
+    }
 
-/** How many Sparkplug birth certificates were routed. */
-public long certificates() { return certificates.sum(); }
+    /** How many Sparkplug birth certificates were routed. */
+    public long certificates() {
+        return certificates.sum();
+    }
 
-private @Nullable ReasonCode routePlain(Publication publication, @Nullable Match known, SharedSelection selection, @Nullable Receipt receipt) {
-Topic topic = publication.message().topic();
-// No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
+    private @Nullable ReasonCode routePlain(
+            Publication publication,
+            @Nullable Match known,
+            SharedSelection selection,
+            @Nullable Receipt receipt) {
+        Topic topic = publication.message().topic();
+        // No other is retained [MQTT-3.3.1-8] [MQTT3-3.3.1-12].
         return publication.retain()
                 ? publishRetained(publication, selection, receipt)
                 : deliver(

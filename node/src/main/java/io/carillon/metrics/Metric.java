@@ -222,7 +222,16 @@ public enum Metric {
             GAUGE,
             "outbox.messages",
             "Presence events and due delayed messages that not all subscribers have stored yet"),
-    PRESENCE_EVENTS(COUNTER, "presence.events", "Connected and disconnected events"), SPARKPLUG_CERTIFICATES(COUNTER, "sparkplug.certificates", "Sparkplug birth messages that were republished as certificates"), SHARED_REASSIGNED(COUNTER, "shared.reassigned", "Messages of shared subscriptions that moved from an offline or unauthorized member to another"), WILLS(COUNTER, "wills", "Last will messages published"),
+    PRESENCE_EVENTS(COUNTER, "presence.events", "Connected and disconnected events"),
+    SPARKPLUG_CERTIFICATES(
+            COUNTER,
+            "sparkplug.certificates",
+            "Sparkplug birth messages that were republished as certificates"),
+    SHARED_REASSIGNED(
+            COUNTER,
+            "shared.reassigned",
+            "Messages of shared subscriptions that moved from an offline or unauthorized member to another"),
+    WILLS(COUNTER, "wills", "Last will messages published"),
     RETAINED_MESSAGES(GAUGE, "retained.messages", "Retained messages"),
     RETAINED_BYTES(GAUGE, "retained.bytes", "Bytes of retained messages"),
 

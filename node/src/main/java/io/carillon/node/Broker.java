@@ -47,6 +47,7 @@ import io.carillon.node.telemetry.SinkMetrics;
 import io.carillon.node.telemetry.StoreMetrics;
 import io.carillon.node.telemetry.SysPublisher;
 import io.carillon.node.telemetry.Telemetry;
+import io.carillon.node.telemetry.WorkQueueMetrics;
 import io.carillon.sink.Sinks;
 import io.carillon.storage.Store;
 import io.carillon.storage.rocks.IdleCompaction;
@@ -233,6 +234,10 @@ public final class Broker implements AutoCloseable {
                     .show(List.of(LoginMetrics.table(core.access().logins())))
                     .show(List.of(BridgeMetrics.table(bridges::states)))
                     .show(List.of(SinkMetrics.table(sinks::statuses)))
+                    .show(
+                            List.of(
+                                    WorkQueueMetrics.table(
+                                            () -> Map.copyOf(core.shardMetrics().workQueues))))
                     .show(deployment.tables());
         }
         NodeCertificates certificates = watchCertificates(core);

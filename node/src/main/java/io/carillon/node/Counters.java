@@ -76,7 +76,13 @@ final class Counters {
                         deliveryLoops.count(NetCount.CONNECTS_ACCEPTED)
                                 - deliveryLoops.count(NetCount.CLIENTS_GONE);
         return metrics.read(Metric.CONNECTIONS, connections::openConnections)
-                .read(Metric.SPARKPLUG_CERTIFICATES, core.router()::certificates).read(Metric.SHARED_REASSIGNED, () -> deliveryLoops.count(NetCount.SHARED_REASSIGNED) + shards.sharedReassigned.sum()).read(Metric.CLIENTS_CONNECTED, clients)
+                .read(Metric.SPARKPLUG_CERTIFICATES, core.router()::certificates)
+                .read(
+                        Metric.SHARED_REASSIGNED,
+                        () ->
+                                deliveryLoops.count(NetCount.SHARED_REASSIGNED)
+                                        + shards.sharedReassigned.sum())
+                .read(Metric.CLIENTS_CONNECTED, clients)
                 .read(
                         Metric.DROPPED_QUEUE_FULL,
                         () ->
@@ -209,7 +215,8 @@ final class Counters {
                 .read(Metric.DELAYED_OVER_LIMIT, shards.delayedOverLimit::sum)
                 .read(Metric.DELAYED_NOT_AUTHORIZED, shards.delayedNotAuthorized::sum)
                 .read(Metric.OUTBOX_MESSAGES, shards.outboxMessages::get)
-                .read(Metric.PRESENCE_EVENTS, shards.presenceEvents::sum).read(Metric.WILLS, shards.wills::sum)
+                .read(Metric.PRESENCE_EVENTS, shards.presenceEvents::sum)
+                .read(Metric.WILLS, shards.wills::sum)
                 .read(Metric.DROPPED_OFFLINE, shards.droppedOffline::sum)
                 .read(Metric.PUBLISHES_DUPLICATE, shards.duplicates::sum)
                 .read(Metric.PUBLISHES_REFUSED, shards.refused::sum)

@@ -5,6 +5,7 @@ import io.carillon.auth.DelayedAuthorizer;
 import io.carillon.auth.SparkplugAuthorizer;
 import io.carillon.auth.acl.FilterTemplate;
 import io.carillon.config.CarillonConfig;
+import io.carillon.config.cluster.ClusterKeys;
 import io.carillon.config.node.AutoSubscribeKeys;
 import io.carillon.config.node.DelayedKeys;
 import io.carillon.config.node.MqttKeys;
@@ -12,9 +13,11 @@ import io.carillon.config.node.SysKeys;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientFeatures;
+import io.carillon.shard.Shards;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.SharedSettings;
+import io.carillon.shard.api.WorkQueueSpec;
 import java.util.List;
 
 /** Translates the configuration of opt-in messaging features for the parts that implement them. */
@@ -31,18 +34,35 @@ final class Features {
     }
 
     static ShardFeatures shards(CarillonConfig config, FeatureLevel level) {
-        boolean presence = config.get(SysKeys.PRESENCE); return new ShardFeatures(
+        boolean presence = config.get(SysKeys.PRESENCE);
+        return new ShardFeatures(
                 new DelaySettings(
                         config.get(DelayedKeys.ENABLED),
                         () -> level.isAtLeast(FeatureLevel.V2),
                         config.get(DelayedKeys.MAX_DELAY) / 1_000,
                         config.get(DelayedKeys.MAX_MESSAGES_PER_USER),
                         config.get(DelayedKeys.MAX_BYTES_PER_USER),
-                        config.get(DelayedKeys.MAX_BYTES)), () -> presence && level.isAtLeast(FeatureLevel.V2), config.get(MqttKeys.SPARKPLUG_AWARE), new SharedSettings(config.get(MqttKeys.SHARED_MAX_BACKLOG), config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)));
+                        config.get(DelayedKeys.MAX_BYTES)),
+                () -> presence && level.isAtLeast(FeatureLevel.V2),
+                config.get(MqttKeys.SPARKPLUG_AWARE),
+                new SharedSettings(
+                        config.get(MqttKeys.SHARED_MAX_BACKLOG),
+                        config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)),
+                config.workQueues().stream()
+                        .map(
+                                each ->
+                                        WorkQueueSpec.of(
+                                                each,
+                                                id ->
+                                                        Shards.number(
+                                                                id,
+                                                                config.get(ClusterKeys.SHARDS))))
+                        .toList());
     }
 
     /** Extends the ACL to the topics of the enabled features. */
     static Authorizer authorizer(CarillonConfig config, Authorizer rules) {
-        Authorizer delayed = config.get(DelayedKeys.ENABLED) ? new DelayedAuthorizer(rules) : rules; return config.get(MqttKeys.SPARKPLUG_AWARE) ? new SparkplugAuthorizer(delayed) : delayed;
+        Authorizer delayed = config.get(DelayedKeys.ENABLED) ? new DelayedAuthorizer(rules) : rules;
+        return config.get(MqttKeys.SPARKPLUG_AWARE) ? new SparkplugAuthorizer(delayed) : delayed;
     }
 }

@@ -50,9 +50,10 @@ final class SessionFields {
     private static final int ASK_STANDING = 36;
     private static final int STANDING = 37;
 
-// With one more field at the end, for presence events; from feature level 2 on.
-private static final int PRESENCE_ATTACH = 38; private static final int PRESENCE_REATTACH = 39; private static final int PRESENCE_DETACH = 40;
-
+    // With one more field at the end, for presence events; from feature level 2 on.
+    private static final int PRESENCE_ATTACH = 38;
+    private static final int PRESENCE_REATTACH = 39;
+    private static final int PRESENCE_DETACH = 40;
 
     private static final int RETAIN = 4;
 
@@ -67,7 +68,8 @@ private static final int PRESENCE_ATTACH = 38; private static final int PRESENCE
                 out.putNumber(reattach.attachment())
                         .putFlag(reattach.durable())
                         .putFlag(reattach.stored())
-                        .putNumber(reattach.receiveMaximum()); putIfPresent(out, reattach.address());
+                        .putNumber(reattach.receiveMaximum());
+                putIfPresent(out, reattach.address());
             }
             case Command(_, SessionCommand command) -> put(out, command);
             case Attached(_, long attachment, boolean present, boolean durable) ->
@@ -93,7 +95,9 @@ private static final int PRESENCE_ATTACH = 38; private static final int PRESENCE
 
     private static int kind(SessionMessage message) {
         return switch (message) {
-            case Attach attach -> attach.address() == null ? ATTACH : PRESENCE_ATTACH; case Reattach reattach -> reattach.address() == null ? REATTACH : PRESENCE_REATTACH; case Command(_, Detach detach) -> detach.reason() == null ? DETACH : PRESENCE_DETACH;
+            case Attach attach -> attach.address() == null ? ATTACH : PRESENCE_ATTACH;
+            case Reattach reattach -> reattach.address() == null ? REATTACH : PRESENCE_REATTACH;
+            case Command(_, Detach detach) -> detach.reason() == null ? DETACH : PRESENCE_DETACH;
             case Command(_, SubscribeCommand _) -> TO_SUBSCRIBE;
             case Command(_, Packets _) -> TO_SESSION;
             case Command(_, Flow _) -> FLOW;
@@ -117,7 +121,8 @@ private static final int PRESENCE_ATTACH = 38; private static final int PRESENCE
     static SessionMessage get(int kind, FieldReader in) throws UnreadableMessage {
         long connection = in.getNumber(); // or a call
         return switch (kind) {
-            case ATTACH, PRESENCE_ATTACH -> getAttach(kind, connection, in); case REATTACH, PRESENCE_REATTACH ->
+            case ATTACH, PRESENCE_ATTACH -> getAttach(kind, connection, in);
+            case REATTACH, PRESENCE_REATTACH ->
                     new Reattach(
                             connection,
                             in.getText(),
@@ -125,7 +130,8 @@ private static final int PRESENCE_ATTACH = 38; private static final int PRESENCE
                             in.getNumber(),
                             in.getFlag(),
                             in.getFlag(),
-                            getReceiveMaximum(in), kind == REATTACH ? null : in.getText());
+                            getReceiveMaximum(in),
+                            kind == REATTACH ? null : in.getText());
             case DETACH, PRESENCE_DETACH -> new Command(connection, getDetach(kind, in));
             case TO_SUBSCRIBE -> new Command(connection, getSubscribe(in));
             case TO_SESSION -> new Command(connection, new Packets(PacketFields.get(in)));
@@ -156,9 +162,15 @@ private static final int PRESENCE_ATTACH = 38; private static final int PRESENCE
                     .putNumber(will.expirySeconds() + 1);
             MessageFields.put(out, will.message(), null);
         }
-        out.putNumber(attach.caller()); putIfPresent(out, attach.address()); }
+        out.putNumber(attach.caller());
+        putIfPresent(out, attach.address());
+    }
 
-private static void putIfPresent(FieldWriter out, @Nullable String text) { if (text != null) { out.putText(text); } }
+    private static void putIfPresent(FieldWriter out, @Nullable String text) {
+        if (text != null) {
+            out.putText(text);
+        }
+    }
 
     private static Attach getAttach(int kind, long connection, FieldReader in) {
         return new Attach(
@@ -169,7 +181,8 @@ private static void putIfPresent(FieldWriter out, @Nullable String text) { if (t
                 in.getNumber(0, MessageFields.SECONDS_MAX),
                 getReceiveMaximum(in),
                 in.getFlag() ? getWill(in) : null,
-                in.getNumber(), kind == ATTACH ? null : in.getText());
+                in.getNumber(),
+                kind == ATTACH ? null : in.getText());
     }
 
     private static int getReceiveMaximum(FieldReader in) {
@@ -194,7 +207,10 @@ private static void putIfPresent(FieldWriter out, @Nullable String text) { if (t
 
     private static void put(FieldWriter out, SessionCommand command) {
         switch (command) {
-            case Detach(boolean dropWill, long expiry, var reason) -> putIfPresent(out.putFlag(dropWill).putNumber(expiry + 1), reason == null ? null : reason.label());
+            case Detach(boolean dropWill, long expiry, var reason) ->
+                    putIfPresent(
+                            out.putFlag(dropWill).putNumber(expiry + 1),
+                            reason == null ? null : reason.label());
             case SubscribeCommand subscribe -> putSubscribe(out, subscribe);
             case Packets(var packets) -> PacketFields.put(out, packets);
             case Flow(boolean congested) -> out.putFlag(congested);
@@ -202,7 +218,10 @@ private static void putIfPresent(FieldWriter out, @Nullable String text) { if (t
     }
 
     private static Detach getDetach(int kind, FieldReader in) {
-        return new Detach(in.getFlag(), in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1, kind == DETACH ? null : DisconnectReason.ofLabel(in.getText()));
+        return new Detach(
+                in.getFlag(),
+                in.getNumber(0, MessageFields.SECONDS_MAX + 1) - 1,
+                kind == DETACH ? null : DisconnectReason.ofLabel(in.getText()));
     }
 
     private static void putSubscribe(FieldWriter out, SubscribeCommand command) {

@@ -44,7 +44,8 @@ public sealed interface SessionMessage extends PeerMessage {
             long sessionExpirySeconds,
             int receiveMaximum,
             @Nullable Will will,
-            long caller, @Nullable String address)
+            long caller,
+            @Nullable String address)
             implements ToLeader {}
 
     /** A connection that another leader attached announces itself; see {@code ReattachRequest}. */
@@ -55,7 +56,8 @@ public sealed interface SessionMessage extends PeerMessage {
             long attachment,
             boolean durable,
             boolean stored,
-            int receiveMaximum, @Nullable String address)
+            int receiveMaximum,
+            @Nullable String address)
             implements ToLeader {}
 
     /**

@@ -8,14 +8,43 @@ import org.jspecify.annotations.Nullable;
  * @param caller see {@link SessionRow#caller}
  * @param number the connection number in its events
  */
-public record PresenceRow(String clientId, @Nullable String userName, String address, long attachment, long caller, long number) {
-public PresenceRow numbered(long next) { return new PresenceRow(clientId, userName, address, attachment, caller, next); }
+public record PresenceRow(
+        String clientId,
+        @Nullable String userName,
+        String address,
+        long attachment,
+        long caller,
+        long number) {
+    public PresenceRow numbered(long next) {
+        return new PresenceRow(clientId, userName, address, attachment, caller, next);
+    }
 
-/** For a restored cluster, where no connection can match it. */
-public PresenceRow orphaned() { return new PresenceRow(clientId, userName, address, 0, 0, number); }
+    /** For a restored cluster, where no connection can match it. */
+    public PresenceRow orphaned() {
+        return new PresenceRow(clientId, userName, address, 0, 0, number);
+    }
 
-public byte[] encode() { return RowFormat.begin(96).putText(clientId).putOptionalText(userName).putText(address).putNumber(attachment).putNumber(caller).putNumber(number).toBytes(); }
+    public byte[] encode() {
+        return RowFormat.begin(96)
+                .putText(clientId)
+                .putOptionalText(userName)
+                .putText(address)
+                .putNumber(attachment)
+                .putNumber(caller)
+                .putNumber(number)
+                .toBytes();
+    }
 
-public static PresenceRow decode(byte[] row) {
-return RowFormat.read(row, in -> new PresenceRow(in.getText(), in.getOptionalText(), in.getText(), in.getNumber(), in.getNumber(), in.getNumber())); }
+    public static PresenceRow decode(byte[] row) {
+        return RowFormat.read(
+                row,
+                in ->
+                        new PresenceRow(
+                                in.getText(),
+                                in.getOptionalText(),
+                                in.getText(),
+                                in.getNumber(),
+                                in.getNumber(),
+                                in.getNumber()));
+    }
 }

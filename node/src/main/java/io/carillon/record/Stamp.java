@@ -9,9 +9,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a message was queued for a sink, and who published it. Queues keep neither, so it is the
- * first user property of the sink's copy: {@code $sink}, with {@code MILLIS:LENGTH:} and then the
- * client id of that length and the user name.
+ * When a message was queued for a sink or a work queue, and who published it. Queues keep neither,
+ * so it is the first user property of the sink's copy: {@code $sink}, with {@code MILLIS:LENGTH:}
+ * and then the client id of that length and the user name.
  */
 public record Stamp(long millis, @Nullable String client, @Nullable String user) {
     private static final byte[] HEAD = {0x26, 0, 5, '$', 's', 'i', 'n', 'k'};
@@ -37,6 +37,15 @@ public record Stamp(long millis, @Nullable String client, @Nullable String user)
                 message.payload(),
                 MessageProperties.ofChecked(properties),
                 Message.NEVER);
+    }
+
+    /** A work queue's copy, which keeps its expiry. */
+    public Message onExpiring(Message message) {
+        return new Message(
+                message.topic(),
+                message.payload(),
+                on(message).properties(),
+                message.expiresAtMillis());
     }
 
     private static String shortened(@Nullable String name) {

@@ -2,6 +2,7 @@ package io.carillon.session;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +12,28 @@ import org.jspecify.annotations.Nullable;
  * @param retain the retain flag that the client sees
  * @param subscriptionIdentifiers never to be written to
  * @param share where it goes if this client cannot take it, or null if it is for this client alone
+ * @param job hears how the delivery ended, for a message of a work queue
  */
 public record Delivery(
         Message message,
         QoS qos,
         boolean retain,
         int[] subscriptionIdentifiers,
-        @Nullable Share share) {}
+        @Nullable Share share,
+        @Nullable Job job) {
+    /** Told once, unless the connection closes first. */
+    public interface Job {
+        void acknowledged(ReasonCode reason);
+
+        void notSent(DropListener.Cause cause);
+    }
+
+    public Delivery(
+            Message message,
+            QoS qos,
+            boolean retain,
+            int[] subscriptionIdentifiers,
+            @Nullable Share share) {
+        this(message, qos, retain, subscriptionIdentifiers, share, null);
+    }
+}

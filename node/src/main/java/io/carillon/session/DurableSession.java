@@ -89,9 +89,11 @@ public final class DurableSession {
         return Collections.unmodifiableMap(subscriptions);
     }
 
-    public boolean hasSharedSubscription() { return subscriptions.values().stream().anyMatch(each -> each.filter().isShared()); }
+    public boolean hasSharedSubscription() {
+        return subscriptions.values().stream().anyMatch(each -> each.filter().isShared());
+    }
 
-/** What its subscriptions take, as {@link SessionBytes} reckons. */
+    /** What its subscriptions take, as {@link SessionBytes} reckons. */
     public long subscriptionBytes() {
         return subscriptionBytes;
     }

@@ -378,9 +378,14 @@ public final class Outbox {
     }
 
     /** Reads the message in flight under a packet identifier; empty if there is none. */
-public List<Queued> readInFlight(int packetId) { Sent sent = inflight.get(packetId); return sent == null ? List.of() : store.read(session, sent.seq(), sent.seq() + 1, 1, Long.MAX_VALUE); }
+    public List<Queued> readInFlight(int packetId) {
+        Sent sent = inflight.get(packetId);
+        return sent == null
+                ? List.of()
+                : store.read(session, sent.seq(), sent.seq() + 1, 1, Long.MAX_VALUE);
+    }
 
-/** Durable messages from a place on, for a reader that is not attached. They stay queued. */
+    /** Durable messages from a place on, for a reader that is not attached. They stay queued. */
     public List<Queued> peek(long fromSeq, int entriesMax, long bytesMax) {
         load();
         store.attached(session, true); // their chunks are needed again when they are passed on
@@ -410,6 +415,11 @@ public List<Queued> readInFlight(int packetId) { Sent sent = inflight.get(packet
     public void remove(Queued queued, Effects effects) {
         load();
         done(queued.seq(), queued.bytes(), effects);
+    }
+
+    /** All messages below this place were removed. */
+    public void removedBelow(long seq) {
+        droppedSeq = Math.max(droppedSeq, seq);
     }
 
     /** True from nine tenths of a limit on. */

@@ -30,7 +30,11 @@ public sealed interface SessionCommand
      * @param dropWill true after a normal DISCONNECT
      * @param sessionExpirySeconds what DISCONNECT set, or -1 to keep what CONNECT said
      * @param reason from a connection that has presence events; else null
- */
-record Detach(boolean dropWill, long sessionExpirySeconds, @Nullable DisconnectReason reason) implements SessionCommand {
-public Detach(boolean dropWill, long sessionExpirySeconds) { this(dropWill, sessionExpirySeconds, null); } }
+     */
+    record Detach(boolean dropWill, long sessionExpirySeconds, @Nullable DisconnectReason reason)
+            implements SessionCommand {
+        public Detach(boolean dropWill, long sessionExpirySeconds) {
+            this(dropWill, sessionExpirySeconds, null);
+        }
+    }
 }

@@ -33,6 +33,7 @@ public final class TransientSession {
     private long subscriptionBytes;
     private final TransientQueue outbox;
     private final SendWindow window;
+    private final int windowSize;
     private final DropListener drops;
 
     /** Packet identifiers of QoS 2 messages from the client before their PUBREL. */
@@ -54,6 +55,7 @@ public final class TransientSession {
                                 Math.min(receiveMaximum, limits.fastInflightMax()),
                                 keepAliveSeconds));
         this.drops = drops;
+        this.windowSize = Math.min(receiveMaximum, limits.inflightMax());
     }
 
     // Subscriptions.
@@ -94,6 +96,11 @@ public final class TransientSession {
 
     public List<Subscription> subscriptions() {
         return List.copyOf(subscriptions.values());
+    }
+
+    /** How many messages may be in flight at least. */
+    public int windowSize() {
+        return windowSize;
     }
 
     public int subscriptionCount() {
@@ -171,6 +178,10 @@ public final class TransientSession {
         if (sent != null) {
             if (sent.awaits() != InFlight.Awaits.PUBACK) {
                 throw violation("PUBACK", puback.packetId(), sent);
+            }
+            Delivery.Job job = sent.delivery().job();
+            if (job != null) {
+                job.acknowledged(puback.reason());
             }
             window.close(sent);
         }

@@ -1,6 +1,5 @@
 package io.carillon.shard;
 
-import io.carillon.cluster.ownership.Reassignment;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
@@ -21,6 +20,7 @@ import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.evict.LoadedFanOut;
+import io.carillon.shard.queue.Reassignment;
 import io.carillon.shard.queue.RetainedFeed;
 import io.carillon.shard.queue.SendScheduler;
 import io.carillon.shard.state.Client;
@@ -153,32 +153,46 @@ final class ClientCommands {
             switch (packet) {
                 case Unsubscribe unsubscribe -> unsubscribe(client, session, unsubscribe, effects);
                 case Publish publish -> publish(client, session, publish, effects);
-                case Puback(int id, _, var text, _) when SharedSettings.DENIED.equals(text) -> denied(client, session, id, packet);
-case Pubrec(int id, _, var text, _) when SharedSettings.DENIED.equals(text) -> denied(client, session, id, packet);
-default -> session.acknowledge(packet, effects);
+                case Puback(int id, _, var text, _) when SharedSettings.DENIED.equals(text) ->
+                        denied(client, session, id, packet);
+                case Pubrec(int id, _, var text, _) when SharedSettings.DENIED.equals(text) ->
+                        denied(client, session, id, packet);
+                default -> session.acknowledge(packet, effects);
             }
         }
         effects.flush();
         scheduler.wake(client);
     }
 
-    /** The client may not receive a message. It stays in flight until another member has it, if there is one. */
-private void denied(Client client, DurableSession session, int packetId, Packet refusal) {
-long attachment = client.attachment;
-Runnable finish = () -> {
-if (client.attachment == attachment) {
-ClientEffects effects = new ClientEffects(shard, client);
-session.acknowledge(refusal, effects);
-effects.flush();
-scheduler.wake(client); } };
-List<Queued> sent = session.hasSharedSubscription() ? session.outbox().readInFlight(packetId) : List.of();
-if (!sent.isEmpty() && sent.getFirst().sharedFilter() != null) {
-client.requireSubscriber().skipForAWhile(shard);
-if (Reassignment.start(shard, client, sent.getFirst(), _ -> finish.run())) { return; } }
-finish.run();
-}
+    /**
+     * The client may not receive a message. It stays in flight until another member has it, if
+     * there is one.
+     */
+    private void denied(Client client, DurableSession session, int packetId, Packet refusal) {
+        long attachment = client.attachment;
+        Runnable finish =
+                () -> {
+                    if (client.attachment == attachment) {
+                        ClientEffects effects = new ClientEffects(shard, client);
+                        session.acknowledge(refusal, effects);
+                        effects.flush();
+                        scheduler.wake(client);
+                    }
+                };
+        List<Queued> sent =
+                session.hasSharedSubscription()
+                        ? session.outbox().readInFlight(packetId)
+                        : List.of();
+        if (!sent.isEmpty() && sent.getFirst().sharedFilter() != null) {
+            client.requireSubscriber().skipForAWhile(shard);
+            if (Reassignment.start(shard, client, sent.getFirst(), _ -> finish.run())) {
+                return;
+            }
+        }
+        finish.run();
+    }
 
-/** What is queued stays queued [MQTT-3.10.4-3] [MQTT3-3.10.4-3]. */
+    /** What is queued stays queued [MQTT-3.10.4-3] [MQTT3-3.10.4-3]. */
     private void unsubscribe(
             Client client, DurableSession session, Unsubscribe packet, ClientEffects effects) {
         List<ReasonCode> reasons = unsubscribe(client, session, packet.filters(), effects);

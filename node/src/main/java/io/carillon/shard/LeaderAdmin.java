@@ -13,6 +13,7 @@ import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.QueuePage;
 import io.carillon.shard.api.SessionInfo;
 import io.carillon.shard.api.SessionState;
+import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.evict.EvictedStore.Subscribed;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.Sessions;
@@ -26,6 +27,7 @@ import io.carillon.shard.state.SinkQueue;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.shard.will.StoredWills;
+import io.carillon.shard.work.WorkQueues;
 import io.carillon.storage.StorageException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -53,6 +55,7 @@ public final class LeaderAdmin {
     private final QueueWriter queueing;
     private final ClientCommands commands;
     private final DelayedMessages delayed;
+    private final WorkQueues workQueues;
 
     LeaderAdmin(
             ShardContext shard,
@@ -61,7 +64,9 @@ public final class LeaderAdmin {
             SendScheduler scheduler,
             QueueWriter queueing,
             ClientCommands commands,
-            DelayedMessages delayed) {
+            DelayedMessages delayed,
+            WorkQueues workQueues) {
+        this.workQueues = workQueues;
         this.delayed = delayed;
         this.commands = commands;
         this.shard = shard;
@@ -73,6 +78,10 @@ public final class LeaderAdmin {
 
     public DelayedMessages delayed() {
         return delayed;
+    }
+
+    public WorkQueues workQueues() {
+        return workQueues;
     }
 
     public LeaderSubscriptions subscriptions() {
@@ -286,7 +295,10 @@ public final class LeaderAdmin {
     /** Disconnects a client and reassigns its session to a user; false if it has none. */
     public boolean give(String clientId, String userName, String cause) {
         Client client = sessions.find(clientId);
-        if (client == null || client.session == null || client.sink() != null) {
+        if (client == null
+                || client.session == null
+                || client.sink() != null
+                || WorkQueueSpec.owns(client.session.row())) {
             return false;
         }
         shard.journal().requireRoom();

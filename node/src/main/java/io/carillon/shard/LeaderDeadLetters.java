@@ -59,13 +59,13 @@ final class LeaderDeadLetters {
         if (letters == null) {
             return List.of();
         }
-        return shard.queues().readSome(
-                                number(letters),
-                                fromSeq,
-                                toSeq,
-                                Math.min(max, DeadLetterQueues.PAGE_MAX),
-                                PAGE_BYTES);
-        
+        return shard.queues()
+                .readSome(
+                        number(letters),
+                        fromSeq,
+                        toSeq,
+                        Math.min(max, DeadLetterQueues.PAGE_MAX),
+                        PAGE_BYTES);
     }
 
     List<Move> add(SinkSession queue, List<Move> moves) {

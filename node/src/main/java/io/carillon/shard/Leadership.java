@@ -15,6 +15,7 @@ import io.carillon.shard.api.RetainedPage;
 import io.carillon.shard.api.RetainedQuery;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardSize;
+import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.ReattachBarrier;
 import io.carillon.shard.lifecycle.SessionLoader;
@@ -35,6 +36,7 @@ import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
+import io.carillon.shard.work.WorkQueues;
 import io.carillon.storage.StorageException;
 import io.carillon.topic.Target;
 import io.carillon.topic.Targets;
@@ -74,7 +76,9 @@ final class Leadership {
     private final SequenceCheck sequenceCheck = new SequenceCheck();
     private final StalePublishFilter stalePublishFilter = new StalePublishFilter();
     private final DeferredPublications deferred;
-    private final ShardOutbox outbox; private final Presence presence;
+    private final ShardOutbox outbox;
+    private final Presence presence;
+    private final WorkQueues workQueues;
     private final DelayedMessages delayed;
 
     private @Nullable Iterator<Client> unloading;
@@ -86,7 +90,8 @@ final class Leadership {
         this.scheduler = new SendScheduler(context);
         this.queueRounds = new QueueSampler(context);
         this.outbox = new ShardOutbox(context);
-        this.presence = new Presence(context, outbox); this.sessions = new Sessions(context);
+        this.presence = new Presence(context, outbox);
+        this.sessions = new Sessions(context);
         this.attachments = new Attachments(context, sessions, scheduler, presence);
         this.commands = new ClientCommands(context, scheduler, sessions.evicted().loadedFanOut());
         this.deduplication = new DeduplicationTable(context);
@@ -94,6 +99,7 @@ final class Leadership {
         this.retaining = new RetainedStore(context, deduplication);
         this.deferred = new DeferredPublications(context, queueing::hasRoom);
         this.delayed = new DelayedMessages(context, outbox, deduplication);
+        this.workQueues = new WorkQueues(context, sessions, attachments::nextAttachment);
         this.loader = new SessionLoader(context, sessions);
         this.recovery = new SessionRecovery(context, sessions, loader, presence);
         this.reattachBarrier = new ReattachBarrier(context, this::admit, this::reattachOver);
@@ -108,6 +114,7 @@ final class Leadership {
     /** All sessions are loaded: asks the nodes to announce their connections. */
     void awaitReattach() {
         attachments.lead(loader.newestAttachment());
+        workQueues.tick();
         reattachBarrier.call();
     }
 
@@ -131,6 +138,7 @@ final class Leadership {
         deferred.run();
         reattachBarrier.end(ReasonCode.SERVER_UNAVAILABLE, reason);
         attachments.stop(reason);
+        workQueues.end(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, reason);
     }
 
     /** Another node is about to lead: whoever is connected is sent there, as are all commands. */
@@ -139,6 +147,7 @@ final class Leadership {
         deferred.run();
         reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
+        workQueues.end(ReasonCode.USE_ANOTHER_SERVER, reason);
     }
 
     /** It does not: connections come back. */
@@ -157,6 +166,7 @@ final class Leadership {
         deferred.run();
         reattachBarrier.end(ReasonCode.USE_ANOTHER_SERVER, reason);
         attachments.forget(reason);
+        workQueues.end(ReasonCode.USE_ANOTHER_SERVER, reason);
     }
 
     /** Removes the next sessions from the trie and the metrics; returns true if more are left. */
@@ -182,7 +192,7 @@ final class Leadership {
     /** The operators' side. */
     LeaderAdmin supervision() {
         return new LeaderAdmin(
-                context, sessions, attachments, scheduler, queueing, commands, delayed);
+                context, sessions, attachments, scheduler, queueing, commands, delayed, workQueues);
     }
 
     /** The side of state that comes from other brokers. */
@@ -222,16 +232,24 @@ final class Leadership {
             sessions.tick();
             retaining.tick();
             deduplication.tick();
+            workQueues.tick();
             outbox.tick();
-            fillOutbox(); } }
+            fillOutbox();
+        }
+    }
 
-private void fillOutbox() { delayed.releaseDue(); presence.storePending(); }
+    private void fillOutbox() {
+        delayed.releaseDue();
+        presence.storePending();
+    }
 
     // The clients' side; each on the shard's loop.
 
     void attach(AttachRequest request) {
         if (journal.isPaused()) {
             request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
+        } else if (WorkQueueSpec.isWorker(request.clientId())) {
+            workQueues.attach(request);
         } else if (reattachBarrier.isOver()
                 || attachments.isKnown(request) && !reattachBarrier.holds(request.clientId())) {
             admit(request);
@@ -263,6 +281,10 @@ private void fillOutbox() { delayed.releaseDue(); presence.storePending(); }
             request.channel().refused(ReasonCode.USE_ANOTHER_SERVER, journal.refusal());
             return;
         }
+        if (WorkQueueSpec.isWorker(request.clientId())) {
+            workQueues.reattach(request);
+            return;
+        }
         try {
             attachments.reattach(request);
         } catch (RuntimeException e) {
@@ -274,6 +296,13 @@ private void fillOutbox() { delayed.releaseDue(); presence.storePending(); }
     /** Carries out what an attached connection asks, from this node or another. */
     void execute(
             String clientId, long attachment, SessionCommand command, @Nullable Receipt receipt) {
+        if (WorkQueueSpec.isWorker(clientId)) {
+            workQueues.execute(clientId, attachment, command);
+            if (receipt != null) {
+                receipt.done(ReasonCode.SUCCESS);
+            }
+            return;
+        }
         switch (command) {
             case SubscribeCommand subscribe ->
                     withSession(

@@ -38,9 +38,13 @@ final class ClusterSharedGroup extends SharedGroup {
     }
 
     @Override
-    boolean hasReadyMember() { return Arrays.stream(shares).anyMatch(share -> share.weight(Availability.READY) > 0); }
+    boolean hasReadyMember() {
+        return Arrays.stream(shares).anyMatch(share -> share.weight(Availability.READY) > 0);
+    }
 
-@Override @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted) { Share[] now = shares;
+    @Override
+    @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted) {
+        Share[] now = shares;
         int total = 0;
         for (Share share : now) {
             total += share.weight(wanted);
@@ -109,7 +113,8 @@ final class ClusterSharedGroup extends SharedGroup {
         if (replaced == null && subscriber.online()) {
             share.countConnected(1);
         }
-        share.setStalled(subscriber, subscriber.stalled()); return replaced;
+        share.setStalled(subscriber, subscriber.stalled());
+        return replaced;
     }
 
     @Override
@@ -124,7 +129,8 @@ final class ClusterSharedGroup extends SharedGroup {
         if (subscriber.online()) {
             share.countConnected(-1);
         }
-        share.setStalled(subscriber, false); if (share.members().isEmpty()) {
+        share.setStalled(subscriber, false);
+        if (share.members().isEmpty()) {
             remove(subscriber);
         }
         return true;
@@ -139,12 +145,15 @@ final class ClusterSharedGroup extends SharedGroup {
     }
 
     /** False if it is no member. */
-boolean stalledChanged(Subscriber subscriber) {
-PartyShare share = shareOf(deliveryLoops.partyOfLoop(subscriber.deliveryLoop()));
-if (share != null) { share.setStalled(subscriber, subscriber.stalled()); }
-return share != null; }
+    boolean stalledChanged(Subscriber subscriber) {
+        PartyShare share = shareOf(deliveryLoops.partyOfLoop(subscriber.deliveryLoop()));
+        if (share != null) {
+            share.setStalled(subscriber, subscriber.stalled());
+        }
+        return share != null;
+    }
 
-/** Members elsewhere, so many from now on; returns true if their stand-in is new here. */
+    /** Members elsewhere, so many from now on; returns true if their stand-in is new here. */
     boolean put(RemoteShare share) {
         return put(share.target().subscriber(), share);
     }

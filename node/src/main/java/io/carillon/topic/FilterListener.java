@@ -22,7 +22,11 @@ public interface FilterListener {
 
                 @Override
                 public void members(
-                        int party, TopicFilter sharedFilter, int connected, int total, int stalled) {}
+                        int party,
+                        TopicFilter sharedFilter,
+                        int connected,
+                        int total,
+                        int stalled) {}
             };
 
     /** The first subscription of the party with this filter, which is not shared, has come. */
@@ -36,7 +40,7 @@ public interface FilterListener {
      *
      * @param connected members with a client that is connected
      * @param total members at all; with 0 the last one has gone
- * @param stalled the connected ones that are {@link Subscriber#stalled}
+     * @param stalled the connected ones that are {@link Subscriber#stalled}
      */
     void members(int party, TopicFilter sharedFilter, int connected, int total, int stalled);
 

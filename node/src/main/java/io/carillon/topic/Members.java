@@ -60,7 +60,9 @@ final class Members extends SharedGroup {
     }
 
     @Override
-    boolean hasReadyMember() { return next(members, 0, null, Availability.READY) >= 0; }
+    boolean hasReadyMember() {
+        return next(members, 0, null, Availability.READY) >= 0;
+    }
 
     /** {@inheritDoc} It is nobody's turn: who is asked for was chosen before. */
     @Override
@@ -81,10 +83,10 @@ final class Members extends SharedGroup {
      * The member whose turn it is. Takes time with the number of members passed over because they
      * are offline.
      *
-     
      * @return null if none is as it must be
      */
-    @Override @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted) {
+    @Override
+    @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted) {
         while (true) {
             long start = turn;
             Targets now = members;

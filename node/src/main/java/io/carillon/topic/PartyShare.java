@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 final class PartyShare implements Share {
     private final int party;
     private final Members members;
-    private volatile int connected; private final Set<Subscriber> stalled = new HashSet<>(0); private volatile int stalledCount;
+    private volatile int connected;
+    private final Set<Subscriber> stalled = new HashSet<>(0);
+    private volatile int stalledCount;
 
     PartyShare(int party, Members members) {
         this.party = party;
@@ -23,9 +25,16 @@ final class PartyShare implements Share {
         return members;
     }
 
-    void setStalled(Subscriber member, boolean is) { if (is) { stalled.add(member); } else { stalled.remove(member); } stalledCount = stalled.size(); }
+    void setStalled(Subscriber member, boolean is) {
+        if (is) {
+            stalled.add(member);
+        } else {
+            stalled.remove(member);
+        }
+        stalledCount = stalled.size();
+    }
 
-/** A member has come, gone, connected or disconnected. */
+    /** A member has come, gone, connected or disconnected. */
     void countConnected(int change) {
         int before = connected; // the writer alone writes
         connected = before + change;
@@ -34,7 +43,11 @@ final class PartyShare implements Share {
     @Override
     public int weight(Availability wanted) {
         // A transient session ends with its connection.
-        int count = wanted != Availability.ANY && party != DeliveryLoops.TRANSIENTS ? connected : members.size(); return wanted == Availability.READY ? Math.max(0, count - stalledCount) : count;
+        int count =
+                wanted != Availability.ANY && party != DeliveryLoops.TRANSIENTS
+                        ? connected
+                        : members.size();
+        return wanted == Availability.READY ? Math.max(0, count - stalledCount) : count;
     }
 
     @Override

@@ -6,7 +6,11 @@ import org.jspecify.annotations.Nullable;
 record RemoteShare(Target target, int connected, int total, int stalled) implements Share {
     @Override
     public int weight(Availability wanted) {
-        return switch (wanted) { case READY -> connected - stalled; case CONNECTED -> connected; case ANY -> total; };
+        return switch (wanted) {
+            case READY -> connected - stalled;
+            case CONNECTED -> connected;
+            case ANY -> total;
+        };
     }
 
     @Override

@@ -11,7 +11,6 @@ sealed interface Share permits PartyShare, RemoteShare {
     /**
      * Whom the next message of this share goes to.
      *
-     
      * @param exclude who is not to get it, or null
      * @return null if there is nobody
      */

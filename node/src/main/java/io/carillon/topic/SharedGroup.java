@@ -23,21 +23,24 @@ public abstract sealed class SharedGroup permits Members, ClusterSharedGroup {
     }
 
     /**
-     * The member whose turn it is: the next that is connected and not stalled, or else connected, or else the next at all, which then
-     * is a durable session and stores the message. A stand-in may be picked, for one of the members
-     * that it stands for.
+     * The member whose turn it is: the next that is connected and not stalled, or else connected,
+     * or else the next at all, which then is a durable session and stores the message. A stand-in
+     * may be picked, for one of the members that it stands for.
      *
      * @param exclude the member that had the message before and could not take it, or null
      * @return null if there is no other member
      */
     public final @Nullable Target pick(@Nullable Subscriber exclude) {
-Target member = pick(exclude, Availability.READY);
-if (member == null) { member = pick(exclude, Availability.CONNECTED); }
-return member == null ? pick(exclude, Availability.ANY) : member; }
+        Target member = pick(exclude, Availability.READY);
+        if (member == null) {
+            member = pick(exclude, Availability.CONNECTED);
+        }
+        return member == null ? pick(exclude, Availability.ANY) : member;
+    }
 
-abstract @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted);
+    abstract @Nullable Target pick(@Nullable Subscriber exclude, Availability wanted);
 
-abstract boolean hasReadyMember();
+    abstract boolean hasReadyMember();
 
     /** A member at that delivery loop, or of its party; one that is connected, or else any. */
     abstract @Nullable Target pickAt(int deliveryLoop);

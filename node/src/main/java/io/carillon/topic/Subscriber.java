@@ -18,8 +18,13 @@ public interface Subscriber {
     /** True if a client is connected at this moment; decides between members of a shared group. */
     boolean online();
 
-/** True while it is connected, but backlogged or not authorized: shared groups prefer other members. */
-default boolean stalled() { return false; }
+    /**
+     * True while it is connected, but backlogged or not authorized: shared groups prefer other
+     * members.
+     */
+    default boolean stalled() {
+        return false;
+    }
 
     /** Never changes while subscribed. */
     default Partitions partitions() {

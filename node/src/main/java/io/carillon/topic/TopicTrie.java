@@ -180,10 +180,17 @@ public final class TopicTrie {
      * @return false if it had members of this stand-in already
      */
     public boolean route(
-            RemoteSubscribers remote, TopicFilter sharedFilter, int connected, int total) { return route(remote, sharedFilter, connected, total, 0); }
+            RemoteSubscribers remote, TopicFilter sharedFilter, int connected, int total) {
+        return route(remote, sharedFilter, connected, total, 0);
+    }
 
-/** The same, if some of the connected members are {@link Subscriber#stalled}. */
-public boolean route(RemoteSubscribers remote, TopicFilter sharedFilter, int connected, int total, int stalled) {
+    /** The same, if some of the connected members are {@link Subscriber#stalled}. */
+    public boolean route(
+            RemoteSubscribers remote,
+            TopicFilter sharedFilter,
+            int connected,
+            int total,
+            int stalled) {
         String name = nameOf(sharedFilter);
         byte[] pattern = patternOf(sharedFilter);
         RemoteShare share = new RemoteShare(remote.target(sharedFilter), connected, total, stalled);
@@ -261,14 +268,25 @@ public boolean route(RemoteSubscribers remote, TopicFilter sharedFilter, int con
     }
 
     /** Like {@link #onlineChanged}, for {@link Subscriber#stalled} of any subscriber. */
-public void stalledChanged(Subscriber subscriber, Collection<Subscription> subscriptions) {
-for (Subscription subscription : subscriptions) { if (hasPeers && subscription.filter().isShared()) {
-synchronized (writing) { writer.stalledChanged(subscriber, group(subscription.filter())); } } } }
+    public void stalledChanged(Subscriber subscriber, Collection<Subscription> subscriptions) {
+        for (Subscription subscription : subscriptions) {
+            if (hasPeers && subscription.filter().isShared()) {
+                synchronized (writing) {
+                    writer.stalledChanged(subscriber, group(subscription.filter()));
+                }
+            }
+        }
+    }
 
-/** Whether a shared subscription has a member that is connected and not stalled, on any node. */
-public boolean hasReadyMember(TopicFilter sharedFilter) { SharedGroup group = group(sharedFilter); return group != null && group.hasReadyMember(); }
+    /**
+     * Whether a shared subscription has a member that is connected and not stalled, on any node.
+     */
+    public boolean hasReadyMember(TopicFilter sharedFilter) {
+        SharedGroup group = group(sharedFilter);
+        return group != null && group.hasReadyMember();
+    }
 
-private @Nullable SharedGroup group(TopicFilter sharedFilter) {
+    private @Nullable SharedGroup group(TopicFilter sharedFilter) {
         String name = nameOf(sharedFilter);
         Node node = tree.find(patternOf(sharedFilter));
         return node == null ? null : node.group(name);

@@ -134,9 +134,12 @@ final class Writer {
     }
 
     void stalledChanged(Subscriber subscriber, @Nullable SharedGroup group) {
-if (group instanceof ClusterSharedGroup spread && spread.stalledChanged(subscriber)) { tellMembers(spread, subscriber); } }
+        if (group instanceof ClusterSharedGroup spread && spread.stalledChanged(subscriber)) {
+            tellMembers(spread, subscriber);
+        }
+    }
 
-private @Nullable Target put(
+    private @Nullable Target put(
             Node node, Target target, TopicFilter filter, byte[] pattern, boolean summarized) {
         Target replaced = node.find(target.subscriber());
         if (replaced != null && replaced.isLike(target)) {
@@ -234,7 +237,13 @@ private @Nullable Target put(
     private void tellMembers(SharedGroup group, Subscriber subscriber) {
         int party = partyOf(subscriber);
         if (party >= 0 && group instanceof ClusterSharedGroup spread) {
-            int connected = spread.count(party, Availability.CONNECTED); listener.members(party, group.filter(), connected, spread.count(party, Availability.ANY), connected - spread.count(party, Availability.READY));
+            int connected = spread.count(party, Availability.CONNECTED);
+            listener.members(
+                    party,
+                    group.filter(),
+                    connected,
+                    spread.count(party, Availability.ANY),
+                    connected - spread.count(party, Availability.READY));
         }
     }
 

@@ -63,6 +63,7 @@ final class DefaultsTest {
             cluster.enabled false
             cluster.failureTimeout 5000
             cluster.fillBytesPerSecond 33554432
+            cluster.kubernetes.decommissionTimeout 300000
             cluster.kubernetes.url https://kubernetes.default.svc
             cluster.minorityGrace 3000
             cluster.name carillon

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.testing.Carillonctl;
 import io.carillon.testing.ClientEvent;
 import io.carillon.testing.RawClient;
@@ -34,7 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class BackendExamplesIT {
     private static final String SUBSCRIPTIONS = "server-side-subscriptions.md";
 
-    private static final String DELAYED = "delayed-publish.md"; private static final String PRESENCE = "presence.md"; private static final String SPARKPLUG = "sparkplug.md";
+    private static final String DELAYED = "delayed-publish.md";
+    private static final String PRESENCE = "presence.md";
+    private static final String WORK_QUEUES = "work-queues.md";
+    private static final String SPARKPLUG = "sparkplug.md";
 
     @TempDir Path directory;
 
@@ -88,21 +93,31 @@ final class BackendExamplesIT {
         List<String> settings = new ArrayList<>(List.of("auth.allowAnonymous=true"));
         settings.addAll(Manual.settings(SUBSCRIPTIONS, "Subscribe all clients"));
         settings.addAll(Manual.settings(DELAYED, "Configuration"));
-        settings.addAll(Manual.settings(PRESENCE, "Configuration")); settings.addAll(Manual.settings(SPARKPLUG, "Configuration")); return settings;
+        settings.addAll(Manual.settings(PRESENCE, "Configuration"));
+        settings.addAll(Manual.settings(SPARKPLUG, "Configuration"));
+        settings.addAll(Manual.settings(WORK_QUEUES, "Configuration"));
+        return settings;
     }
 
     private void beforeTheKill() throws IOException {
         run(SUBSCRIPTIONS, "Subscribe one client");
         connect(RawClient.durable("valve-1", MqttVersion.V5)).disconnect();
-        run(SPARKPLUG, "Example"); run(PRESENCE, "Example");
-connect(RawClient.ofOneConnection("doomed", MqttVersion.V5));
-awaitPresence("$SYS/presence/doomed {\"event\":\"connected");
-ctl("", "subscription", "add", "--client=lamp", "lights/#");
+        run(SPARKPLUG, "Example");
+        run(WORK_QUEUES, "Example");
+        worker("pod-1").connection().expect(Publish.class); // and never acknowledges it
+        run(PRESENCE, "Example");
+        connect(RawClient.ofOneConnection("doomed", MqttVersion.V5));
+        awaitPresence("$SYS/presence/doomed {\"event\":\"connected");
+        ctl("", "subscription", "add", "--client=lamp", "lights/#");
         run(DELAYED, "Example");
     }
 
     private void afterTheKill() throws IOException {
-        awaitPresence("$SYS/presence/doomed {\"event\":\"disconnected"); serverSideSubscriptionsDeliver(); ctl("NBIRTH/edge-1", "retained", "list", "$sparkplug/certificates/#");
+        awaitPresence("$SYS/presence/doomed {\"event\":\"disconnected");
+        serverSideSubscriptionsDeliver();
+        assertEquals("images/new photo-17", next(worker("pod-2")));
+        ctl("work queue resize stores", "explain", "--client=pod-2", "--topic=images/new");
+        ctl("NBIRTH/edge-1", "retained", "list", "$sparkplug/certificates/#");
         assertEquals("lights/hall off", next(connect(RawClient.durable("lamp", MqttVersion.V5))));
     }
 
@@ -115,11 +130,21 @@ ctl("", "subscription", "add", "--client=lamp", "lights/#");
                 next(connect(RawClient.durable("valve-1", MqttVersion.V5))));
     }
 
-    private void awaitPresence(String start) throws IOException {
-try (RawClient registry = connect(RawClient.durable("registry", MqttVersion.V5))) {
-for (String event = next(registry); !event.startsWith(start); event = next(registry)) { assertTrue(event.startsWith("$SYS/presence/"), event); } } }
+    private RawClient worker(String id) throws IOException {
+        RawClient worker = connect(RawClient.ofOneConnection(id, MqttVersion.V5));
+        worker.subscribe("$share/resize/images/#", QoS.AT_LEAST_ONCE);
+        return worker;
+    }
 
-/** Runs the carillonctl commands of an example. */
+    private void awaitPresence(String start) throws IOException {
+        try (RawClient registry = connect(RawClient.durable("registry", MqttVersion.V5))) {
+            for (String event = next(registry); !event.startsWith(start); event = next(registry)) {
+                assertTrue(event.startsWith("$SYS/presence/"), event);
+            }
+        }
+    }
+
+    /** Runs the carillonctl commands of an example. */
     private void run(String page, String heading) throws IOException {
         for (String line : Manual.example(page, heading).lines().toList()) {
             assertTrue(line.startsWith("carillonctl "), line);

@@ -13,7 +13,9 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.loop.NetCount;
+import io.carillon.shard.api.SharedSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -133,8 +135,16 @@ final class PermissionChangeTest {
         client.expect(publish("a", "4", QoS.AT_LEAST_ONCE, 4)).expectNothing();
         assertEquals(
                 List.of(
-                        new Puback(1, ReasonCode.QUOTA_EXCEEDED),
-                        new Pubrec(2, ReasonCode.QUOTA_EXCEEDED)),
+                        new Puback(
+                                1,
+                                ReasonCode.QUOTA_EXCEEDED,
+                                SharedSettings.DENIED,
+                                UserProperties.NONE),
+                        new Pubrec(
+                                2,
+                                ReasonCode.QUOTA_EXCEEDED,
+                                SharedSettings.DENIED,
+                                UserProperties.NONE)),
                 broker.sessions.packets);
         assertEquals(3, broker.count(NetCount.DROPPED_NOT_ALLOWED));
     }

@@ -100,7 +100,8 @@ final class PeerCodecTest {
                         user);
         Publication plain = new Publication(MESSAGE, QoS.AT_MOST_ONCE, false, null);
         return Stream.of(
-                new SessionMessage.Attach(1, "c", user, true, 4_294_967_295L, 65_535, will, -9, null),
+                new SessionMessage.Attach(
+                        1, "c", user, true, 4_294_967_295L, 65_535, will, -9, null),
                 new SessionMessage.Attach(
                         Long.MAX_VALUE,
                         "c",
@@ -109,9 +110,13 @@ final class PeerCodecTest {
                         0,
                         1,
                         null,
-                        Long.MAX_VALUE, null),
-                new SessionMessage.Attach(1, "c", user, true, 0, 1, will, 7, "10.0.0.1:5"), new SessionMessage.Reattach(1, "c", user, 1, true, true, 1, "10.0.0.1:5"),
-new SessionMessage.Command(1, new SessionCommand.Detach(true, 0, DisconnectReason.NORMAL)), new SessionMessage.Reattach(1, "c", user, 1L << 62, true, true, 65_535, null),
+                        Long.MAX_VALUE,
+                        null),
+                new SessionMessage.Attach(1, "c", user, true, 0, 1, will, 7, "10.0.0.1:5"),
+                new SessionMessage.Reattach(1, "c", user, 1, true, true, 1, "10.0.0.1:5"),
+                new SessionMessage.Command(
+                        1, new SessionCommand.Detach(true, 0, DisconnectReason.NORMAL)),
+                new SessionMessage.Reattach(1, "c", user, 1L << 62, true, true, 65_535, null),
                 new SessionMessage.Detached(3),
                 new SessionMessage.ReattachCall(Long.MAX_VALUE, 15),
                 new SessionMessage.AllAnnounced(4, 0),
@@ -233,7 +238,8 @@ new SessionMessage.Command(1, new SessionCommand.Detach(true, 0, DisconnectReaso
         assertUnreadable(new SessionMessage.ToClient(1, List.of(new Puback(65_536))));
         assertUnreadable(new SessionMessage.ReattachCall(1, 65_536));
         assertUnreadable(
-                new SessionMessage.Attach(1, "c", Principal.ANONYMOUS, true, 1L << 32, 1, null, 0, null));
+                new SessionMessage.Attach(
+                        1, "c", Principal.ANONYMOUS, true, 1L << 32, 1, null, 0, null));
         assertUnreadable(new PeerMessage.AskRetained("#", List.of(-1), null));
         Publication publication = new Publication(MESSAGE, QoS.AT_MOST_ONCE, true, null);
         PeerMessage.Part retaining =

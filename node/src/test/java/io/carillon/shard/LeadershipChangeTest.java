@@ -111,7 +111,8 @@ class LeadershipChangeTest {
         public void last(int party, TopicFilter filter) {}
 
         @Override
-        public void members(int party, TopicFilter sharedFilter, int connected, int total, int stalled) {
+        public void members(
+                int party, TopicFilter sharedFilter, int connected, int total, int stalled) {
             told.add(sharedFilter + " of " + party + ": " + connected + " of " + total);
         }
     }

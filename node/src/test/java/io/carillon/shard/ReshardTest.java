@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.cluster.replication.raft.store.StateRows;
+import io.carillon.config.node.WorkQueueConfig.Strategy;
+import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -183,16 +185,32 @@ class ReshardTest {
         assertEquals(0, node.metrics.delayedBytes.get());
     }
 
-    @Test void connectedClientsAreReportedAsDisconnected() throws IOException {
-node = TestNode.start(oldShards, TestNode.SETTINGS.with(PresenceTest.FEATURES));
-TestClient.durable(node, "reader").subscribe("$SYS/presence/device", QoS.AT_LEAST_ONCE).vanish();
-TestClient.connect(node, "device", TestClient.Options.TRANSIENT);
-reshard();
-TestClient.durable(node, "device");
-assertEquals(List.of("connected", "node-lost", "connected"), PresenceTest.events(node));
-}
+    @Test
+    void connectedClientsAreReportedAsDisconnected() throws IOException {
+        node = TestNode.start(oldShards, TestNode.SETTINGS.with(PresenceTest.FEATURES));
+        TestClient.durable(node, "reader")
+                .subscribe("$SYS/presence/device", QoS.AT_LEAST_ONCE)
+                .vanish();
+        TestClient.connect(node, "device", TestClient.Options.TRANSIENT);
+        reshard();
+        TestClient.durable(node, "device");
+        assertEquals(List.of("connected", "node-lost", "connected"), PresenceTest.events(node));
+    }
 
-@Test
+    @Test
+    void aWorkQueueKeepsItsBacklogAndDeadLetters() throws IOException {
+        node = TestNode.start(oldShards, WorkQueueTest.settings(Strategy.ROUND_ROBIN, oldShards));
+        node.publish("t", "bad", QoS.AT_LEAST_ONCE);
+        node.publish("t", "good", QoS.AT_LEAST_ONCE);
+        WorkQueueTest.worker(node).send(new Puback(1, ReasonCode.UNSPECIFIED_ERROR));
+        List<byte[]> backup = snapshot();
+        node = TestNode.start(newShards, WorkQueueTest.settings(Strategy.ROUND_ROBIN, newShards));
+        restore(backup);
+        assertEquals(1, WorkQueueTest.replay(node));
+        assertEquals(List.of("t=good", "t=bad"), received(WorkQueueTest.worker(node)));
+    }
+
+    @Test
     void deadLettersFollowTheirSink() throws IOException {
         SinkSession sink = TestSinks.session("s");
         TestSinks.enrol(node, sink, "a");

@@ -95,7 +95,9 @@ final class TestClient {
                         options.expirySeconds(),
                         options.receiveMaximum(),
                         options.will(),
-                        client.channel, 0, node.shards.features().presence().getAsBoolean() ? "10.0.0.1:5" : null));
+                        client.channel,
+                        0,
+                        node.shards.features().presence().getAsBoolean() ? "10.0.0.1:5" : null));
         return client;
     }
 

@@ -32,11 +32,11 @@ final class SimClient {
     private final FeedCheck feeds;
     private int session;
 
-/** Gets the messages; by default the record that checks the usual promises. */
-Consumer<Publish> application;
+    /** Gets the messages; by default the record that checks the usual promises. */
+    Consumer<Publish> application;
 
-/** False for a client that hangs. */
-boolean acknowledges = true;
+    /** False for a client that hangs. */
+    boolean acknowledges = true;
 
     SimClient(World world, Ledger ledger, Profile profile) {
         this.world = world;
@@ -46,7 +46,8 @@ boolean acknowledges = true;
         this.book = new DeliveryRecord(world, ledger, profile, subscriptions);
         this.presence = new Presence(world, ledger, profile);
         this.kept = new ClientSession(world);
-        this.application = book::take; this.feeds = new FeedCheck(world, ledger, this);
+        this.application = book::take;
+        this.feeds = new FeedCheck(world, ledger, this);
     }
 
     boolean isConnecting() {
@@ -198,7 +199,10 @@ boolean acknowledges = true;
         if (kept.isNew(publish)) {
             application.accept(publish);
         }
-        if (!acknowledges) { return; } switch (publish.qos()) {
+        if (!acknowledges) {
+            return;
+        }
+        switch (publish.qos()) {
             case AT_MOST_ONCE -> {}
             case AT_LEAST_ONCE -> send(new Puback(publish.packetId()));
             case EXACTLY_ONCE -> send(new Pubrec(publish.packetId(), ReasonCode.SUCCESS));

@@ -24,7 +24,7 @@ final class World {
     long connectMillis = NodeSettings.CONNECT_MILLIS;
 
     ShardFeatures features = ShardFeatures.NONE;
-int initialFeatureLevel = FeatureLevel.LATEST;
+    int initialFeatureLevel = FeatureLevel.LATEST;
 
     /** cluster.replaceAfter, at nodes that start from now on. */
     long replaceAfterMillis;

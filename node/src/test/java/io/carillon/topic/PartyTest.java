@@ -63,7 +63,11 @@ class PartyTest {
 
                         @Override
                         public void members(
-                                int party, TopicFilter filter, int connected, int total, int stalled) {
+                                int party,
+                                TopicFilter filter,
+                                int connected,
+                                int total,
+                                int stalled) {
                             if (total == 0) {
                                 told.remove(party + " " + filter);
                             } else {

@@ -31,6 +31,7 @@ import io.carillon.api.v1.TopicServiceGrpc;
 import io.carillon.api.v1.TraceRequest;
 import io.carillon.api.v1.UserServiceGrpc;
 import io.carillon.api.v1.WatchTopicsRequest;
+import io.carillon.api.v1.WorkQueueServiceGrpc;
 import io.grpc.MethodDescriptor;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class Permissions {
                 MessageServiceGrpc.getListRetainedMethod(),
                 MessageServiceGrpc.getListLargestRetainedMethod(),
                 MessageServiceGrpc.getSumRetainedMethod(),
+                WorkQueueServiceGrpc.getListWorkQueuesMethod(),
                 DelayedServiceGrpc.getListDelayedMethod(),
                 TopicServiceGrpc.getBrowseTopicsMethod(),
                 LoginServiceGrpc.getLogInMethod(),
@@ -105,6 +107,7 @@ public final class Permissions {
                 SinkServiceGrpc.getPauseSinkMethod(),
                 SinkServiceGrpc.getResumeSinkMethod(),
                 SinkServiceGrpc.getReplayDeadLettersMethod(),
+                WorkQueueServiceGrpc.getReplayWorkQueueMethod(),
                 MaintenanceServiceGrpc.getSetLogLevelMethod(),
                 MaintenanceServiceGrpc.getReloadCertificatesMethod(),
                 UserServiceGrpc.getReloadUsersMethod());

@@ -33,6 +33,8 @@ final class PlainRoutes {
                             Form.DELETE_RETAINED),
                     query(GET, "delayed", "DelayedService/ListDelayed"),
                     query(DELETE, "delayed/{id}", "DelayedService/CancelDelayed"),
+                    query(GET, "work-queues", "WorkQueueService/ListWorkQueues"),
+                    query(POST, "work-queues/{name}/replay", "WorkQueueService/ReplayWorkQueue"),
                     query(GET, "topics", "TopicService/BrowseTopics"),
                     query(GET, "clients", "ClientService/ListClients"),
                     query(GET, "clients/{clientId}", "ClientService/GetClient"),

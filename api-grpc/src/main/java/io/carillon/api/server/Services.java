@@ -37,6 +37,7 @@ record Services(
                         new ClientApi(nodes),
                         new MessageApi(nodes, control),
                         new DelayedApi(nodes),
+                        new WorkQueueApi(nodes),
                         new TopicApi(nodes, control),
                         new LoginApi(sessions),
                         new DiagnosisApi(nodes),

@@ -183,15 +183,25 @@ public sealed interface Event {
     /** The sink's web service has got a message. */
     record PassedOn(long nanos, int message) implements Event {}
 
+    /** The nodes have a work queue for all topics from now on. */
+    record WorkQueueOpened(long nanos) implements Event {}
+
+    /** A worker of that queue acknowledged a message. */
+    record Processed(long nanos, int message) implements Event {}
+
     /** A presence event arrived. */
-record PresenceReported(long nanos, String client, long number, boolean connected) implements Event {
-/** Whether it replaces an earlier arrival for the same client. */
-public boolean supersedes(PresenceReported other) { return number > other.number || (number == other.number && !connected); } }
+    record PresenceReported(long nanos, String client, long number, boolean connected)
+            implements Event {
+        /** Whether it replaces an earlier arrival for the same client. */
+        public boolean supersedes(PresenceReported other) {
+            return number > other.number || (number == other.number && !connected);
+        }
+    }
 
-/** A client's real state, after its events had time to arrive. */
-record PresenceExpected(long nanos, String client, boolean connected) implements Event {}
+    /** A client's real state, after its events had time to arrive. */
+    record PresenceExpected(long nanos, String client, boolean connected) implements Event {}
 
-/** The admin API acknowledged a revocation. The user never gets that access back. */
+    /** The admin API acknowledged a revocation. The user never gets that access back. */
     record AccessRevoked(long nanos, String user, Revocation kind) implements Event {
         /** How long nodes may still accept what was revoked. */
         public static final long GRACE_NANOS = 5_000_000_000L;

@@ -44,7 +44,9 @@ public final class Judge {
         rule(FalseWillRule::new);
         rule(ElectionRule::new);
         rule(FleetRule::new);
-        rule(RevocationRule::new); rule(PresenceRule::new);
+        rule(RevocationRule::new);
+        rule(PresenceRule::new);
+        rule(findings -> new WorkQueueRule(messages, findings));
     }
 
     private void rule(Function<Findings, Rule> maker) {

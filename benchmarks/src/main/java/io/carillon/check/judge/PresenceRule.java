@@ -9,25 +9,48 @@ import java.util.Set;
 
 /** Each client's newest presence event matches its real state. No event means disconnected. */
 final class PresenceRule implements Rule {
-private final Findings findings;
-private final Map<String, Event.PresenceReported> newest = new HashMap<>();
-private final List<Event.PresenceExpected> states = new ArrayList<>();
+    private final Findings findings;
+    private final Map<String, Event.PresenceReported> newest = new HashMap<>();
+    private final List<Event.PresenceExpected> states = new ArrayList<>();
 
-PresenceRule(Findings findings) { this.findings = findings; }
+    PresenceRule(Findings findings) {
+        this.findings = findings;
+    }
 
-@Override public String promise() { return "presence events match each client's state"; }
+    @Override
+    public String promise() {
+        return "presence events match each client's state";
+    }
 
-@Override public void observe(Event event) {
-if (event instanceof Event.PresenceExpected state) { states.add(state); }
-else if (event instanceof Event.PresenceReported reported && states.isEmpty()) { newest.merge(reported.client(), reported, (old, next) -> next.supersedes(old) ? next : old); }
-}
+    @Override
+    public void observe(Event event) {
+        if (event instanceof Event.PresenceExpected state) {
+            states.add(state);
+        } else if (event instanceof Event.PresenceReported reported && states.isEmpty()) {
+            newest.merge(
+                    reported.client(), reported, (old, next) -> next.supersedes(old) ? next : old);
+        }
+    }
 
-@Override public void end() {
-for (Event.PresenceExpected state : states) {
-Event.PresenceReported last = newest.get(state.client());
-if (state.connected() != (last != null && last.connected())) {
-findings.add(state.client() + " is not reported as " + (state.connected() ? "connected" : "disconnected"), Set.of(state.client()), Set.of(), last == null ? 0 : last.nanos(), state.nanos()); }
-} }
+    @Override
+    public void end() {
+        for (Event.PresenceExpected state : states) {
+            Event.PresenceReported last = newest.get(state.client());
+            if (state.connected() != (last != null && last.connected())) {
+                findings.add(
+                        state.client()
+                                + " is not reported as "
+                                + (state.connected() ? "connected" : "disconnected"),
+                        Set.of(state.client()),
+                        Set.of(),
+                        last == null ? 0 : last.nanos(),
+                        state.nanos());
+            }
+        }
+    }
 
-@Override public long checked() { return states.size(); }
+    @Override
+    public long checked() {
+        return states.size();
+    }
 }

@@ -37,7 +37,10 @@ public record Violation(
             case Event.AccessRevoked revoked -> clients.contains(revoked.user());
             case Event.AccessProbed probe ->
                     clients.contains(probe.user()) && probe.outcome() != ProbeOutcome.UNAVAILABLE;
-            case Event.PresenceReported reported -> near && clients.contains(reported.client()); case Event.PresenceExpected expected -> near && clients.contains(expected.client()); case Event.ProbingEnded _ -> false;
+            case Event.PresenceReported reported -> near && clients.contains(reported.client());
+            case Event.PresenceExpected expected -> near && clients.contains(expected.client());
+            case Event.Processed processed -> messages.contains(processed.message());
+            case Event.ProbingEnded _, Event.WorkQueueOpened _ -> false;
             case Event.Held _, Event.SinkOpened _, Event.FleetSettled _ -> near;
             case Event.DeviceWill will ->
                     clients.contains(will.client())

@@ -150,9 +150,12 @@ public final class Load {
     }
 
     /** Whether each client is connected. On the event loop. */
-Map<String, Boolean> states() { return clients.stream().collect(Collectors.toMap(client -> client.plan().id(), Client::isConnected)); }
+    Map<String, Boolean> states() {
+        return clients.stream()
+                .collect(Collectors.toMap(client -> client.plan().id(), Client::isConnected));
+    }
 
-/** Disconnects all clients. */
+    /** Disconnects all clients. */
     public void end() throws InterruptedException {
         context.loop().execute(() -> clients.forEach(client -> client.disconnect(true)));
         TimeUnit.SECONDS.sleep(2);

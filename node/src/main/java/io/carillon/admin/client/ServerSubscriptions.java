@@ -85,8 +85,9 @@ public record ServerSubscriptions(Shards shards, ClientLimits limits, DecoderLim
 
     private String clientId(String id) throws Refused {
         require(
-                !InternalSessions.contains(id),
-                id + " is an internal queue; change the topics of its sink or bridge instead");
+                !InternalSessions.contains(id) && !shards.features().isWorkQueueId(id),
+                id
+                        + " is an internal queue; change the topics of its sink, bridge or work queue instead");
         require(
                 id.indexOf('\0') < 0 && id.getBytes(UTF_8).length <= sizes.clientIdBytesMax(),
                 "the client ID contains U+0000 or exceeds mqtt.clientIdMaxBytes");
@@ -120,6 +121,9 @@ public record ServerSubscriptions(Shards shards, ClientLimits limits, DecoderLim
         require(
                 !filter.hasWildcard() || limits.wildcardSubscriptions(),
                 "wildcards are disabled (mqtt.wildcardSubscriptions)");
+        require(
+                shards.features().workQueue(filter) == null,
+                "a persistent session cannot join a work queue");
         return filter;
     }
 

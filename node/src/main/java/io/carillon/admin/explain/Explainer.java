@@ -132,7 +132,11 @@ public final class Explainer {
         if (session != null) {
             // Matched only now, since an evicted session was just loaded.
             boolean matches =
-                    new SessionWalk(asked, session, steps).walk(trie.match(asked.topic()));
+                    (durable
+                                    || !new FeatureSteps(shards.features(), steps)
+                                            .addWorker(session, asked.topic()))
+                            && new SessionWalk(asked, session, steps)
+                                    .walk(trie.match(asked.topic()));
             path.setSession(
                     SessionHere.newBuilder()
                             .setDurable(durable)

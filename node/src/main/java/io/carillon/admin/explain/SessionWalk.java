@@ -102,8 +102,14 @@ final class SessionWalk {
                     client + " is offline, and messages for " + group + " go to connected members",
                     "Reconnect the client so that it receives its share");
         } else if (session.subscriber().stalled()) {
-steps.changes(SHARED_GROUP, client + " is backlogged or was denied a message, so " + group + " prefers other members", "Check the client's queue and its ACL: carillonctl client show " + client);
-} else {
+            steps.changes(
+                    SHARED_GROUP,
+                    client
+                            + " is backlogged or was denied a message, so "
+                            + group
+                            + " prefers other members",
+                    "Check the client's queue and its ACL: carillonctl client show " + client);
+        } else {
             String others =
                     turn.elsewhere() ? "others, some on other nodes" : others(turn.others());
             steps.changes(

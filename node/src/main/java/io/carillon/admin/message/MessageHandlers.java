@@ -23,6 +23,7 @@ public record MessageHandlers(
                 FindSubscriptions.class,
                 new SubscriptionSearch(node, trie.directory(), shards, led)::find);
         new DelayedHandlers(shards, led).register(handlers);
+        new WorkQueueHandlers(node, shards).register(handlers);
         handlers.on(ListRetainedRequest.class, new RetainedPages(shards, led)::read);
         handlers.on(ReadRetained.class, new RetainedSlices(shards, receipts)::read);
         handlers.on(

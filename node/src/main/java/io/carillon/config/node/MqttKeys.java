@@ -362,11 +362,26 @@ public final class MqttKeys {
                     "1GiB",
                     "Maximum total size of retained messages on disk");
 
-    public static final Key<Boolean> SPARKPLUG_AWARE = KEYS.clusterWide("mqtt.sparkplugAware", Types.BOOLEAN, "false", "Retain Sparkplug birth certificates under $sparkplug/certificates/");
+    public static final Key<Boolean> SPARKPLUG_AWARE =
+            KEYS.clusterWide(
+                    "mqtt.sparkplugAware",
+                    Types.BOOLEAN,
+                    "false",
+                    "Retain Sparkplug birth certificates under $sparkplug/certificates/");
 
-public static final Key<Long> SHARED_MAX_BACKLOG = KEYS.of("mqtt.shared.maxBacklog", Units.orWord("off", 0, Units.count(1, 1_000_000_000)), "1000", "Unsent messages at which a member of a shared subscription is skipped while another member has fewer");
+    public static final Key<Long> SHARED_MAX_BACKLOG =
+            KEYS.of(
+                    "mqtt.shared.maxBacklog",
+                    Units.orWord("off", 0, Units.count(1, 1_000_000_000)),
+                    "1000",
+                    "Unsent messages at which a member of a shared subscription is skipped while another member has fewer");
 
-public static final Key<Long> SHARED_OFFLINE_TIMEOUT = KEYS.of("mqtt.shared.offlineTimeout", Units.orWord("off", 0, Units.millis("1s", "3650d")), "off", "Time after which an offline member's QoS 1 messages go to connected members");
+    public static final Key<Long> SHARED_OFFLINE_TIMEOUT =
+            KEYS.of(
+                    "mqtt.shared.offlineTimeout",
+                    Units.orWord("off", 0, Units.millis("1s", "3650d")),
+                    "off",
+                    "Time after which an offline member's QoS 1 messages go to connected members");
 
-private MqttKeys() {}
+    private MqttKeys() {}
 }

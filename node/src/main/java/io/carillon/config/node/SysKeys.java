@@ -16,7 +16,12 @@ public final class SysKeys {
                     "10s",
                     "Update interval of the $SYS topics; off disables them");
 
-    public static final Key<Boolean> PRESENCE = KEYS.clusterWide("sys.presence", Types.BOOLEAN, "false", "Publish an event to $SYS/presence/CLIENT when a client connects or disconnects");
+    public static final Key<Boolean> PRESENCE =
+            KEYS.clusterWide(
+                    "sys.presence",
+                    Types.BOOLEAN,
+                    "false",
+                    "Publish an event to $SYS/presence/CLIENT when a client connects or disconnects");
 
-private SysKeys() {}
+    private SysKeys() {}
 }

@@ -191,6 +191,11 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                     "the ACL denies the connection" + permission.inBrackets());
             return;
         }
+        if (broker.features().shards().isWorkQueueId(agreed.clientId())) {
+            connection.close(
+                    ReasonCode.CLIENT_IDENTIFIER_NOT_VALID, "a work queue uses this client ID");
+            return;
+        }
         Will will = asked.will();
         String invalidDelay =
                 will == null
@@ -247,7 +252,11 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                                 asked.properties().receiveMaximum(),
                                 will,
                                 new LocalClientChannel(
-                                        connection, broker.limits().outboundBytesMax()), 0, broker.features().shards().presence().getAsBoolean() ? connection.address() : null));
+                                        connection, broker.limits().outboundBytesMax()),
+                                0,
+                                broker.features().shards().presence().getAsBoolean()
+                                        ? connection.address()
+                                        : null));
     }
 
     /** The shard says that the client is in. */

@@ -88,7 +88,8 @@ public final class ConnectedStage implements Stage {
     private boolean demanding;
 
     // What the client's DISCONNECT says.
-    private boolean sentDisconnect; private boolean dropWill;
+    private boolean sentDisconnect;
+    private boolean dropWill;
     private long sessionExpirySeconds = -1;
 
     ConnectedStage(
@@ -260,7 +261,8 @@ public final class ConnectedStage implements Stage {
         // [MQTT-3.14.4-3] [MQTT3-3.14.4-3] [MQTT-3.1.2-10] [MQTT3-3.1.2-10]
         dropWill = packet.reason() == ReasonCode.SUCCESS;
         sessionExpirySeconds = expiry < 0 ? -1 : Math.min(expiry, sessionExpirySecondsMax);
-        sentDisconnect = true; connection.closeSilently("the client disconnected: " + packet.reason());
+        sentDisconnect = true;
+        connection.closeSilently("the client disconnected: " + packet.reason());
     }
 
     @Override
@@ -356,9 +358,12 @@ public final class ConnectedStage implements Stage {
         if (publish != null) {
             publish.ended();
         }
-        DisconnectReason why = sentDisconnect ? DisconnectReason.NORMAL : DisconnectReason.of(reason);
-boolean presence = broker.features().shards().presence().getAsBoolean();
-session.ended(new SessionCommand.Detach(dropWill || isWillRevoked(), sessionExpirySeconds, presence ? why : null));
+        DisconnectReason why =
+                sentDisconnect ? DisconnectReason.NORMAL : DisconnectReason.of(reason);
+        boolean presence = broker.features().shards().presence().getAsBoolean();
+        session.ended(
+                new SessionCommand.Detach(
+                        dropWill || isWillRevoked(), sessionExpirySeconds, presence ? why : null));
     }
 
     /** The shard checks wills too, but it cannot wait to read a stored user's rules. */

@@ -1,6 +1,5 @@
 package io.carillon.net.loop;
 
-
 /** The counters of event loops, beside packets. Each but the last only ever grows. */
 public enum NetCount {
     CONNECTIONS_OPENED,
@@ -30,7 +29,8 @@ public enum NetCount {
     SUBSCRIPTIONS_NOT_SUPPORTED,
     /** Of clients whose session ends with the connection, and which have as many as they may. */
     SUBSCRIPTIONS_TOO_MANY,
-    AUTO_SUBSCRIPTIONS, SHARED_REASSIGNED,
+    AUTO_SUBSCRIPTIONS,
+    SHARED_REASSIGNED,
     DELAYS_INVALID,
     DROPPED_QUEUE_FULL,
     DROPPED_EXPIRED,

@@ -152,14 +152,26 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
         connection.count(count);
         connection.decided(packet.message().topic().name(), packet.qos(), reason);
         // A QoS 2 message that the client may already have goes to nobody else [MQTT-4.8.2-5].
-boolean reassign = reason == DropRecord.Reason.NOT_ALLOWED && !(packet.dup() && packet.qos() == QoS.EXACTLY_ONCE);
-String mark = reassign ? SharedSettings.DENIED : null;
-switch (packet.qos()) {
+        boolean reassign =
+                reason == DropRecord.Reason.NOT_ALLOWED
+                        && !(packet.dup() && packet.qos() == QoS.EXACTLY_ONCE);
+        String mark = reassign ? SharedSettings.DENIED : null;
+        switch (packet.qos()) {
             case AT_MOST_ONCE -> {}
             case AT_LEAST_ONCE ->
-                    fromClient(new Puback(packet.packetId(), ReasonCode.QUOTA_EXCEEDED, mark, UserProperties.NONE));
+                    fromClient(
+                            new Puback(
+                                    packet.packetId(),
+                                    ReasonCode.QUOTA_EXCEEDED,
+                                    mark,
+                                    UserProperties.NONE));
             case EXACTLY_ONCE ->
-                    fromClient(new Pubrec(packet.packetId(), ReasonCode.QUOTA_EXCEEDED, mark, UserProperties.NONE));
+                    fromClient(
+                            new Pubrec(
+                                    packet.packetId(),
+                                    ReasonCode.QUOTA_EXCEEDED,
+                                    mark,
+                                    UserProperties.NONE));
         }
     }
 

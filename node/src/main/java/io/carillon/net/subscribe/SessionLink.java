@@ -29,7 +29,6 @@ public sealed interface SessionLink permits TransientLink, DurableLink {
     /** The client takes packets again. */
     void writable();
 
-    /**
-     * The connection is closed; called once. */
+    /** The connection is closed; called once. */
     void ended(Detach end);
 }

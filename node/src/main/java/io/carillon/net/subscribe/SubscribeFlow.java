@@ -157,6 +157,15 @@ public final class SubscribeFlow {
                             .inBrackets());
             return new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED);
         }
+        if (broker.features().shards().workQueue(filter) != null) {
+            if (isDurable || !qos.acknowledged()) {
+                return unsupported(
+                        ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                        filter
+                                + " is a work queue, which needs QoS 1 and a clean session (Session Expiry Interval 0)");
+            }
+            qos = QoS.AT_LEAST_ONCE;
+        }
         SubscriptionOptions granted =
                 new SubscriptionOptions(
                         qos,

@@ -140,11 +140,10 @@ public final class TransientLink implements SessionLink {
     @Override
     public void ended(Detach end) {
         subscriber.poison().closed(end.dropWill());
+        if (subscriptions != null) {
+            subscriptions.ended();
+        }
         subscriber.ended();
-        broker.sessions()
-                .execute(
-                        client.id(),
-                        client.attachment(),
-                        end);
+        broker.sessions().execute(client.id(), client.attachment(), end);
     }
 }

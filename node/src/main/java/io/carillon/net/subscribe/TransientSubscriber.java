@@ -47,7 +47,9 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
     private final TransientSession session;
     private final PoisonWatch poison;
     private @Nullable RetainedFeed retained;
-    private volatile boolean online = true; private volatile boolean stalled; private boolean denied;
+    private volatile boolean online = true;
+    private volatile boolean stalled;
+    private boolean denied;
 
     /** What this session's queue counts for in the memory of the loop. */
     private long accountedBytes;
@@ -73,6 +75,10 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
                         keepAliveSeconds,
                         broker.limits().queue().of(client.principal()),
                         this);
+    }
+
+    Identity identity() {
+        return identity;
     }
 
     PoisonWatch poison() {
@@ -112,13 +118,25 @@ final class TransientSubscriber implements LoopSubscriber, DropListener {
         return online;
     }
 
-    @Override public boolean stalled() { return stalled; }
+    @Override
+    public boolean stalled() {
+        return stalled;
+    }
 
-private void updateStalled() {
-boolean now = denied || broker.features().shards().shared().isBacklogged(session.waiting(), stalled);
-if (now != stalled) { stalled = now; broker.topics().stalledChanged(this, session.subscriptions()); } }
+    private void updateStalled() {
+        boolean now =
+                denied
+                        || broker.features()
+                                .shards()
+                                .shared()
+                                .isBacklogged(session.waiting(), stalled);
+        if (now != stalled) {
+            stalled = now;
+            broker.topics().stalledChanged(this, session.subscriptions());
+        }
+    }
 
-@Override
+    @Override
     public void deliver(Publication publication, Target target) {
         try {
             if (!online) {
@@ -164,6 +182,12 @@ if (now != stalled) { stalled = now; broker.topics().stalledChanged(this, sessio
                 asNew || subscription.options().retainAsPublished(),
                 identifier == 0 ? Publish.NO_IDENTIFIERS : new int[] {identifier},
                 null);
+    }
+
+    /** A message of a work queue, whose leader bounds how many there are. */
+    void deliverJob(Delivery delivery) {
+        session.add(delivery);
+        sendWaiting();
     }
 
     /** Says why the message is dropped, or null. */
@@ -277,7 +301,8 @@ if (now != stalled) { stalled = now; broker.topics().stalledChanged(this, sessio
         accountedBytes = waiting;
         int inFlight = session.inFlight();
         connection.deliveryLoop().counts().add(NetCount.IN_FLIGHT, inFlight - accountedInFlight);
-        accountedInFlight = inFlight; updateStalled();
+        accountedInFlight = inFlight;
+        updateStalled();
     }
 
     /** How the session stands, and what that message would meet. */
@@ -322,18 +347,48 @@ if (now != stalled) { stalled = now; broker.topics().stalledChanged(this, sessio
     @Override
     public void dropped(Delivery delivery, DropListener.Cause cause) {
         Share share = delivery.share();
-if (share != null && cause == DropListener.Cause.NOT_ALLOWED) {
-skipForAWhile();
-if (broker.topics().hasReadyMember(share.filter())) { connection.count(NetCount.SHARED_REASSIGNED); reassign(delivery.message(), share); return; }
-}
-dropped(delivery.message(), delivery.qos(), cause);
+        if (share != null && cause == DropListener.Cause.NOT_ALLOWED) {
+            skipForAWhile();
+            if (broker.topics().hasReadyMember(share.filter())) {
+                connection.count(NetCount.SHARED_REASSIGNED);
+                reassign(delivery.message(), share);
+                return;
+            }
+        }
+        dropped(delivery.message(), delivery.qos(), cause);
+        Delivery.Job job = delivery.job();
+        if (job != null) {
+            job.notSent(cause);
+        }
     }
 
-private void skipForAWhile() {
-if (!denied) { denied = true; updateStalled();
-var _ = connection.deliveryLoop().loop().schedule(() -> { denied = false; updateStalled(); }, SharedSettings.DENIED_MILLIS, TimeUnit.MILLISECONDS); } }
+    private void skipForAWhile() {
+        if (!denied) {
+            denied = true;
+            updateStalled();
+            var _ =
+                    connection
+                            .deliveryLoop()
+                            .loop()
+                            .schedule(
+                                    () -> {
+                                        denied = false;
+                                        updateStalled();
+                                    },
+                                    SharedSettings.DENIED_MILLIS,
+                                    TimeUnit.MILLISECONDS);
+        }
+    }
 
-private void reassign(Message message, Share share) { passOn(new Publication(message, share.publishedQos(), share.publishedRetain(), share.publisherId()), share.filter()); }
+    private void reassign(Message message, Share share) {
+        passOn(
+                new Publication(
+                        message,
+                        share.publishedQos(),
+                        share.publishedRetain(),
+                        share.publisherId()),
+                share.filter());
+    }
 
     private void dropped(Message message, QoS qos, DropListener.Cause cause) {
         connection.decided(message.topic().name(), qos, DropRecord.Reason.of(cause));

@@ -1,6 +1,7 @@
 package io.carillon.net.subscribe;
 
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.mqtt.packet.Subscription;
@@ -15,8 +16,12 @@ import io.carillon.session.SubscribeCommand;
 import io.carillon.session.SubscribeCommand.Granted;
 import io.carillon.session.SubscribeCommand.Refused;
 import io.carillon.session.TransientSession;
+import io.carillon.shard.api.WorkQueueSpec;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** SUBSCRIBE and UNSUBSCRIBE of a transient session. */
 @OnEventLoop
@@ -31,6 +36,9 @@ final class TransientSubscriptions {
 
     /** SUBSCRIBEs that wait for other nodes. */
     private int subscribing;
+
+    /** By filter; null until it joins a work queue. */
+    private @Nullable Map<String, WorkerLink> workers;
 
     TransientSubscriptions(
             ClientConnection connection, Broker broker, TransientSubscriber subscriber) {
@@ -67,6 +75,9 @@ final class TransientSubscriptions {
             return ReasonCode.QUOTA_EXCEEDED;
         }
         boolean fresh = session.subscribe(subscription);
+        if (broker.features().shards().workQueue(subscription.filter()) != null) {
+            return ReasonCode.granted(QoS.AT_LEAST_ONCE); // it joins after SUBACK
+        }
         // In place of the old one, at one moment: no message is lost [MQTT-3.8.4-4].
         broker.topics().subscribe(subscriber, subscription);
         if (subscription.wantsRetained(fresh)) {
@@ -93,6 +104,41 @@ final class TransientSubscriptions {
         }
         connection.subscribed(suback);
         subscriber.addRetained(wantRetained);
+        if (!broker.features().shards().workQueues().isEmpty()) {
+            session.subscriptions().forEach(this::joinWorkQueue);
+        }
+    }
+
+    private void joinWorkQueue(Subscription subscription) {
+        WorkQueueSpec queue = broker.features().shards().workQueue(subscription.filter());
+        if (queue == null) {
+            return;
+        }
+        if (workers == null) {
+            workers = new LinkedHashMap<>();
+        }
+        String filter = subscription.filter().text();
+        WorkerLink former = workers.get(filter);
+        if (former == null || !former.subscription().equals(subscription)) {
+            leaveWorkQueue(filter);
+            WorkerLink link = new WorkerLink(connection, broker, subscriber, subscription, queue);
+            workers.put(filter, link);
+            link.join();
+        }
+    }
+
+    private void leaveWorkQueue(String filter) {
+        WorkerLink link = workers == null ? null : workers.remove(filter);
+        if (link != null) {
+            link.leave();
+        }
+    }
+
+    /** The connection is closed. */
+    void ended() {
+        if (workers != null) {
+            workers.values().forEach(WorkerLink::leave);
+        }
     }
 
     /**
@@ -106,6 +152,7 @@ final class TransientSubscriptions {
             Subscription removed = session.unsubscribe(filter);
             if (removed != null) {
                 broker.topics().unsubscribe(subscriber, removed.filter());
+                leaveWorkQueue(filter);
             }
             reasons.add(removed == null ? ReasonCode.NO_SUBSCRIPTION_EXISTED : ReasonCode.SUCCESS);
         }

@@ -115,7 +115,12 @@ final class Incoming implements WantsListener {
                 MemberCount count = MemberCount.of(attributes);
                 boolean isNew =
                         filter.isShared()
-                                ? trie.route(remote, filter, count.connected(), count.total(), count.stalled())
+                                ? trie.route(
+                                        remote,
+                                        filter,
+                                        count.connected(),
+                                        count.total(),
+                                        count.stalled())
                                 : trie.route(remote, filter);
                 yield isNew ? 1 : 0;
             }

@@ -14,10 +14,17 @@ import java.nio.ByteBuffer;
 record MemberCount(int connected, int total, int stalled) {
     private static final MemberCount ONE = new MemberCount(1, 1, 0);
 
-    /** Numbers of four bytes, of which earlier releases know two; whatever a later release adds comes behind them. */
+    /**
+     * Numbers of four bytes, of which earlier releases know two; whatever a later release adds
+     * comes behind them.
+     */
     Attributes toAttributes() {
         return Attributes.of(
-                ByteBuffer.allocate(3 * Integer.BYTES).putInt(connected).putInt(total).putInt(stalled).array());
+                ByteBuffer.allocate(3 * Integer.BYTES)
+                        .putInt(connected)
+                        .putInt(total)
+                        .putInt(stalled)
+                        .array());
     }
 
     /** The count that came with a filter; one connected member if it makes no sense. */
@@ -27,7 +34,8 @@ record MemberCount(int connected, int total, int stalled) {
             return ONE;
         }
         int connected = bytes.getInt();
-        int total = bytes.getInt(); int stalled = bytes.remaining() < Integer.BYTES ? 0 : bytes.getInt();
+        int total = bytes.getInt();
+        int stalled = bytes.remaining() < Integer.BYTES ? 0 : bytes.getInt();
         return connected < 0 || total < 1 || connected > total
                 ? ONE
                 : new MemberCount(connected, total, Math.clamp(stalled, 0, connected));

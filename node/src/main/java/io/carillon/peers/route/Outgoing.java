@@ -44,7 +44,8 @@ final class Outgoing implements FilterListener {
     }
 
     @Override
-    public void members(int party, TopicFilter sharedFilter, int connected, int total, int stalled) {
+    public void members(
+            int party, TopicFilter sharedFilter, int connected, int total, int stalled) {
         String text = sharedFilter.text();
         if (total == 0) {
             mailbox.add(() -> withdraw(party, text));

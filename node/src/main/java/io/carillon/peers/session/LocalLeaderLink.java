@@ -76,7 +76,8 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
                         connection.isDurable(),
                         connection.isStored(),
                         request.receiveMaximum(),
-                        this, request.address()));
+                        this,
+                        request.address()));
         return true;
     }
 

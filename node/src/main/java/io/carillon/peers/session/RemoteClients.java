@@ -93,7 +93,8 @@ final class RemoteClients {
                         attach.receiveMaximum(),
                         attach.will(),
                         channel,
-                        attach.caller(), attach.address()));
+                        attach.caller(),
+                        attach.address()));
     }
 
     private void reattach(NodeId from, Reattach reattach) {
@@ -108,7 +109,8 @@ final class RemoteClients {
                         reattach.durable(),
                         reattach.stored(),
                         reattach.receiveMaximum(),
-                        channel, reattach.address()));
+                        channel,
+                        reattach.address()));
     }
 
     private RemoteClientChannel add(NodeId from, long number, String clientId) {

@@ -43,7 +43,8 @@ final class RemoteLeaderLink implements LeaderLink {
                         request.sessionExpirySeconds(),
                         request.receiveMaximum(),
                         request.will(),
-                        connection.caller(), request.address()));
+                        connection.caller(),
+                        request.address()));
     }
 
     @Override
@@ -57,7 +58,8 @@ final class RemoteLeaderLink implements LeaderLink {
                         connection.attachment(),
                         connection.isDurable(),
                         connection.isStored(),
-                        request.receiveMaximum(), request.address()));
+                        request.receiveMaximum(),
+                        request.address()));
     }
 
     @Override

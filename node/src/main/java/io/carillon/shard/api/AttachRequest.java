@@ -25,7 +25,8 @@ public record AttachRequest(
         int receiveMaximum,
         @Nullable Will will,
         ClientChannel channel,
-        long caller, @Nullable String address) {
+        long caller,
+        @Nullable String address) {
 
     /** A request that is made once. */
     public AttachRequest(
@@ -43,7 +44,9 @@ public record AttachRequest(
                 sessionExpirySeconds,
                 receiveMaximum,
                 will,
-                channel, 0, null);
+                channel,
+                0,
+                null);
     }
 
     /** What is left to know of one that was answered. */
@@ -56,7 +59,8 @@ public record AttachRequest(
                 receiveMaximum,
                 null,
                 channel,
-                caller, address);
+                caller,
+                address);
     }
 
     /** The same request, which may be made again, from that connection by another way. */
@@ -69,6 +73,7 @@ public record AttachRequest(
                 receiveMaximum,
                 will,
                 way,
-                connection, address);
+                connection,
+                address);
     }
 }

@@ -21,4 +21,5 @@ public record ReattachRequest(
         boolean durable,
         boolean stored,
         int receiveMaximum,
-        ClientChannel channel, @Nullable String address) {}
+        ClientChannel channel,
+        @Nullable String address) {}

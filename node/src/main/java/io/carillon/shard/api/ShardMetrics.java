@@ -15,7 +15,8 @@ public final class ShardMetrics {
     public final LongAdder droppedOffline = new LongAdder();
     public final LongAdder duplicates = new LongAdder();
     public final LongAdder takeovers = new LongAdder();
-    public final LongAdder sharedReassigned = new LongAdder(); public final LongAdder wills = new LongAdder();
+    public final LongAdder sharedReassigned = new LongAdder();
+    public final LongAdder wills = new LongAdder();
     public final LongAdder sessionsExpired = new LongAdder();
     public final LongAdder subscriptionsTooMany = new LongAdder();
     public final LongAdder subscriptionsTooLong = new LongAdder();
@@ -61,12 +62,16 @@ public final class ShardMetrics {
     public final AtomicLong outboxMessages = new AtomicLong();
     public final AtomicLong delayedMessages = new AtomicLong();
     public final AtomicLong delayedBytes = new AtomicLong();
-    public final LongAdder presenceEvents = new LongAdder(); public final LongAdder delayedPublished = new LongAdder();
+    public final LongAdder presenceEvents = new LongAdder();
+    public final LongAdder delayedPublished = new LongAdder();
     public final LongAdder delayedOverLimit = new LongAdder();
     public final LongAdder delayedNotAuthorized = new LongAdder();
 
     public final AtomicLong retainedMessages = new AtomicLong();
     public final AtomicLong retainedBytes = new AtomicLong();
+
+    /** The work queues that this node leads, by name. */
+    public final Map<String, WorkQueueStatus> workQueues = new ConcurrentHashMap<>();
 
     private final Map<Integer, Long> longestWaits = new ConcurrentHashMap<>();
 

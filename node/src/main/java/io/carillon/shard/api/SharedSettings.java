@@ -1,6 +1,5 @@
 package io.carillon.shard.api;
 
-
 /**
  * When members of shared subscriptions are passed over.
  *
@@ -8,14 +7,18 @@ package io.carillon.shard.api;
  * @param offlineMillis until others get a member's backlog; 0 for never
  */
 public record SharedSettings(long backlogMax, long offlineMillis) {
-public static final SharedSettings OFF = new SharedSettings(0, 0);
+    public static final SharedSettings OFF = new SharedSettings(0, 0);
 
-/** How long a member is skipped after its ACL denied a message. */
-public static final long DENIED_MILLIS = 10_000;
+    /** How long a member is skipped after its ACL denied a message. */
+    public static final long DENIED_MILLIS = 10_000;
 
-/** The Reason String by which a connection reports that to its session. No client can send it. */
-public static final String DENIED = "\0";
+    /**
+     * The Reason String by which a connection reports that to its session. No client can send it.
+     */
+    public static final String DENIED = "\0";
 
-/** A stalled member recovers at half the limit, since each change is announced to all nodes. */
-public boolean isBacklogged(long unsent, boolean stalled) { return backlogMax > 0 && (stalled ? unsent > backlogMax / 2 : unsent >= backlogMax); }
+    /** A stalled member recovers at half the limit, since each change is announced to all nodes. */
+    public boolean isBacklogged(long unsent, boolean stalled) {
+        return backlogMax > 0 && (stalled ? unsent > backlogMax / 2 : unsent >= backlogMax);
+    }
 }

@@ -35,13 +35,16 @@ public final class Attachments {
     private final ShardContext shard;
     private final Sessions sessions;
     private final SendScheduler scheduler;
-    private final TakeoverBarrier barrier; private final Presence presence;
+    private final TakeoverBarrier barrier;
+    private final Presence presence;
     private long lastAttachment;
 
     /** Numbers above this one were given by this leadership. */
     private long firstAttachment;
 
-    public Attachments(ShardContext shard, Sessions sessions, SendScheduler scheduler, Presence presence) { this.presence = presence;
+    public Attachments(
+            ShardContext shard, Sessions sessions, SendScheduler scheduler, Presence presence) {
+        this.presence = presence;
         this.shard = shard;
         this.sessions = sessions;
         this.scheduler = scheduler;
@@ -100,6 +103,11 @@ public final class Attachments {
             takeOver(client, resumed);
         }
         begin(request, present, durable, stored);
+    }
+
+    /** A number for a connection that has no client ID of its own. */
+    public long nextAttachment() {
+        return ++lastAttachment;
     }
 
     /** Refuses a session that would be new if there is no room for it. */
@@ -200,7 +208,8 @@ public final class Attachments {
     }
 
     private void end(Client client, boolean resumed, ReasonCode reason, String cause) {
-        presence.disconnected(client.id, DisconnectReason.of(reason)); ClientChannel old = client.channel;
+        presence.disconnected(client.id, DisconnectReason.of(reason));
+        ClientChannel old = client.channel;
         SessionRow row = client.row();
         if (isLive(client)) {
             // The old connection ends without DISCONNECT; a delayed will waits for a session that
@@ -271,7 +280,8 @@ public final class Attachments {
             }
         }
         client.answered = true;
-        channel.attached(attached); presence.connected(client, request.address(), request.caller());
+        channel.attached(attached);
+        presence.connected(client, request.address(), request.caller());
         if (shard.journal().isPaused()) {
             sendAway(client, shard.journal().refusal());
         } else {
@@ -332,7 +342,8 @@ public final class Attachments {
         lastAttachment = Math.max(lastAttachment, request.attachment());
         client.attachment = request.attachment();
         connect(client, request.channel());
-        client.principal = request.principal(); presence.connected(client, request.address(), 0);
+        client.principal = request.principal();
+        presence.connected(client, request.address(), 0);
         client.answered = true;
         DurableSession session = client.session;
         if (session != null) {
@@ -341,10 +352,9 @@ public final class Attachments {
         goOnline(client);
     }
 
-    /**
-     * A connection has ended; a normal DISCONNECT drops its will [MQTT-3.14.4-3]. */
-    public void detach(
-            String clientId, long attachment, SessionCommand.Detach end) { boolean dropWill = end.dropWill();
+    /** A connection has ended; a normal DISCONNECT drops its will [MQTT-3.14.4-3]. */
+    public void detach(String clientId, long attachment, SessionCommand.Detach end) {
+        boolean dropWill = end.dropWill();
         barrier.ended(clientId, attachment);
         Client client = shard.clients().get(clientId);
         if (client == null || client.channel == null || client.attachment != attachment) {
@@ -353,9 +363,10 @@ public final class Attachments {
         }
         disconnect(client);
         // Without a reason, it closed before CONNACK or its node is gone.
-DisconnectReason implied = dropWill ? DisconnectReason.CONNECTION_LOST : DisconnectReason.NODE_LOST;
-presence.disconnected(clientId, Objects.requireNonNullElse(end.reason(), implied));
-sessions.disconnected(client, dropWill, end.sessionExpirySeconds());
+        DisconnectReason implied =
+                dropWill ? DisconnectReason.CONNECTION_LOST : DisconnectReason.NODE_LOST;
+        presence.disconnected(clientId, Objects.requireNonNullElse(end.reason(), implied));
+        sessions.disconnected(client, dropWill, end.sessionExpirySeconds());
     }
 
     /** Whether all nodes have announced their connections. */
@@ -396,7 +407,8 @@ sessions.disconnected(client, dropWill, end.sessionExpirySeconds());
     /** Shared subscriptions prefer members that are connected, on other nodes too. */
     private void online(DurableSubscriber subscriber, boolean online) {
         subscriber.online(online);
-        shard.trie().onlineChanged(subscriber, subscriber.session().subscriptions().values()); subscriber.updateStalled(shard);
+        shard.trie().onlineChanged(subscriber, subscriber.session().subscriptions().values());
+        subscriber.updateStalled(shard);
     }
 
     /**

@@ -16,7 +16,8 @@ public final class SessionRecovery {
 
     private final ShardContext shard;
     private final Sessions sessions;
-    private final SessionLoader loader; private final Presence presence;
+    private final SessionLoader loader;
+    private final Presence presence;
 
     // Both count up, to cancel what an earlier wait or round has scheduled.
     private int waits;
@@ -30,7 +31,9 @@ public final class SessionRecovery {
     /** The current sweep has skipped a connection whose node may still announce it. */
     private boolean spared;
 
-    public SessionRecovery(ShardContext shard, Sessions sessions, SessionLoader loader, Presence presence) { this.presence = presence;
+    public SessionRecovery(
+            ShardContext shard, Sessions sessions, SessionLoader loader, Presence presence) {
+        this.presence = presence;
         this.shard = shard;
         this.sessions = sessions;
         this.loader = loader;
@@ -83,11 +86,21 @@ public final class SessionRecovery {
                         "end of unannounced connections",
                         shard.clients().values().iterator(),
                         client -> wait == waits && hasVanished(client),
-                        this::disconnect, () -> reportUnannounced(wait)).run(); }
+                        this::disconnect,
+                        () -> reportUnannounced(wait))
+                .run();
+    }
 
-private void reportUnannounced(int wait) {
-new Sweep<>(shard, "presence of unannounced connections", presence.rows(), row -> wait == waits && hasVanished(row),
-row -> { presence.disconnected(row.clientId(), DisconnectReason.NODE_LOST); return 0; },
+    private void reportUnannounced(int wait) {
+        new Sweep<>(
+                        shard,
+                        "presence of unannounced connections",
+                        presence.rows(),
+                        row -> wait == waits && hasVanished(row),
+                        row -> {
+                            presence.disconnected(row.clientId(), DisconnectReason.NODE_LOST);
+                            return 0;
+                        },
                         () -> {
                             if (spared) {
                                 shard.schedule(RECHECK_MILLIS, () -> endUnannounced(wait));
@@ -97,15 +110,17 @@ row -> { presence.disconnected(row.clientId(), DisconnectReason.NODE_LOST); retu
     }
 
     private boolean hasVanished(PresenceRow row) {
-Client client = shard.clients().get(row.clientId());
-return (client == null || !client.isConnected()) && cannotReattach(row.caller()); }
+        Client client = shard.clients().get(row.clientId());
+        return (client == null || !client.isConnected()) && cannotReattach(row.caller());
+    }
 
     private boolean hasVanished(Client client) {
         SessionRow row = client.row();
-        return row != null && row.live() && !client.isConnected() && cannotReattach(row.caller()); }
+        return row != null && row.live() && !client.isConnected() && cannotReattach(row.caller());
+    }
 
-/** Time alone proves nothing: the connection's node must have left, or finished reattaching. */
-private boolean cannotReattach(long caller) {
+    /** Time alone proves nothing: the connection's node must have left, or finished reattaching. */
+    private boolean cannotReattach(long caller) {
         boolean mayReattach = !allAnnounced && shard.routeAnnouncer().isThere(caller);
         spared |= mayReattach;
         return !mayReattach;

@@ -39,7 +39,8 @@ public final class Sessions implements EvictedSessions.Host {
     private final ReplacedWills replacedWills;
     private final SessionCleanup cleanup;
     private final EvictedSessions evicted;
-    private final SessionExpiry expiry; private final OfflineMembers offlineMembers;
+    private final SessionExpiry expiry;
+    private final OfflineMembers offlineMembers;
     private final Set<Client> sinks = new LinkedHashSet<>();
 
     private int count;
@@ -49,7 +50,8 @@ public final class Sessions implements EvictedSessions.Host {
         this.shard = shard;
         this.wills = new Wills(shard);
         this.replacedWills = new ReplacedWills(shard, wills);
-        this.offlineMembers = new OfflineMembers(shard); this.cleanup = new SessionCleanup(shard);
+        this.offlineMembers = new OfflineMembers(shard);
+        this.cleanup = new SessionCleanup(shard);
         this.evicted = new EvictedSessions(shard, this);
         this.expiry = new SessionExpiry(shard, this, evicted);
     }
@@ -93,7 +95,8 @@ public final class Sessions implements EvictedSessions.Host {
         shard.clients().remove(client.id);
         expiry.cancel(client.id);
         client.session = null;
-        count--; offlineMembers.remove(client);
+        count--;
+        offlineMembers.remove(client);
     }
 
     @Override
@@ -357,7 +360,8 @@ public final class Sessions implements EvictedSessions.Host {
         if (session == null) {
             client.willRow = row.detached(shard.now(), 0);
         } else {
-            session.detach(StoredWills.read(shard, row), shard.now(), effects(client)); offlineMembers.add(client);
+            session.detach(StoredWills.read(shard, row), shard.now(), effects(client));
+            offlineMembers.add(client);
         }
         expiry.tend(client);
         leaveWillToStore(client);
@@ -376,7 +380,8 @@ public final class Sessions implements EvictedSessions.Host {
     public void tick() {
         wills.tick();
         expiry.tick();
-        evicted.tick(); offlineMembers.tick();
+        evicted.tick();
+        offlineMembers.tick();
     }
 
     static long willBytes(Client client) {
@@ -405,7 +410,8 @@ public final class Sessions implements EvictedSessions.Host {
             session.end();
             evicted.evictor().exclude(client);
             evicted.evictor().ended(session.row().session());
-            count--; offlineMembers.remove(client);
+            count--;
+            offlineMembers.remove(client);
             shard.metrics().sessions.decrementAndGet();
             shard.sessionQuota().count(client);
         }
@@ -505,7 +511,8 @@ public final class Sessions implements EvictedSessions.Host {
     private void host(Client client, DurableSession session) {
         client.session = session;
         client.subscriber = new DurableSubscriber(shard, client, session);
-        count++; offlineMembers.add(client);
+        count++;
+        offlineMembers.add(client);
         shard.metrics().sessions.incrementAndGet();
         if (client.sink() != null) {
             sinks.add(client);

@@ -15,42 +15,54 @@ import org.jspecify.annotations.Nullable;
 
 /** The topic and JSON payload of presence events. */
 public final class PresenceEvent {
-public static final String PREFIX = "$SYS/presence/";
+    public static final String PREFIX = "$SYS/presence/";
 
-/** Keeps the topic within the default limit for filters. The payload has the whole client ID. */
-private static final int TOPIC_LENGTH_MAX = 4_000;
+    /**
+     * Keeps the topic within the default limit for filters. The payload has the whole client ID.
+     */
+    private static final int TOPIC_LENGTH_MAX = 4_000;
 
-private static final String VERBATIM = "-._~:@";
+    private static final String VERBATIM = "-._~:@";
 
-private PresenceEvent() {}
+    private PresenceEvent() {}
 
-/** A disconnected event if there is a reason, else a connected event. */
-static PendingMessage of(PresenceRow row, @Nullable DisconnectReason reason, long nowMillis) {
-StringBuilder json = new StringBuilder("{\"event\":");
-Json.quote(reason == null ? "connected" : "disconnected", json);
-field(json, "clientId", row.clientId());
-field(json, "user", row.userName());
-field(json, "address", row.address());
-json.append(",\"connection\":").append(row.number());
-field(json, "time", Instant.ofEpochMilli(nowMillis).toString());
-field(json, "reason", reason == null ? null : reason.label());
-Message message = Message.of(topic(row.clientId()), json.append('}').toString().getBytes(UTF_8));
-return new PendingMessage(row.clientId(), 0, message, QoS.AT_LEAST_ONCE, false, null);
-}
+    /** A disconnected event if there is a reason, else a connected event. */
+    static PendingMessage of(PresenceRow row, @Nullable DisconnectReason reason, long nowMillis) {
+        StringBuilder json = new StringBuilder("{\"event\":");
+        Json.quote(reason == null ? "connected" : "disconnected", json);
+        field(json, "clientId", row.clientId());
+        field(json, "user", row.userName());
+        field(json, "address", row.address());
+        json.append(",\"connection\":").append(row.number());
+        field(json, "time", Instant.ofEpochMilli(nowMillis).toString());
+        field(json, "reason", reason == null ? null : reason.label());
+        Message message =
+                Message.of(topic(row.clientId()), json.append('}').toString().getBytes(UTF_8));
+        return new PendingMessage(row.clientId(), 0, message, QoS.AT_LEAST_ONCE, false, null);
+    }
 
-private static void field(StringBuilder json, String name, @Nullable String value) {
-json.append(",\"").append(name).append("\":");
-if (value == null) { json.append("null"); } else { Json.quote(value, json); }
-}
+    private static void field(StringBuilder json, String name, @Nullable String value) {
+        json.append(",\"").append(name).append("\":");
+        if (value == null) {
+            json.append("null");
+        } else {
+            Json.quote(value, json);
+        }
+    }
 
-/** The client ID is percent-encoded: one level, without wildcards or control characters. */
-static Topic topic(String clientId) {
-StringBuilder name = new StringBuilder(PREFIX);
-for (byte each : clientId.getBytes(UTF_8)) {
-if (name.length() >= TOPIC_LENGTH_MAX) { break; }
-if (each > 0 && (Character.isLetterOrDigit(each) || VERBATIM.indexOf(each) >= 0)) { name.append((char) each); }
-else { name.append('%').append(HexFormat.of().withUpperCase().toHexDigits(each)); }
-}
-return Topic.of(name.toString());
-}
+    /** The client ID is percent-encoded: one level, without wildcards or control characters. */
+    static Topic topic(String clientId) {
+        StringBuilder name = new StringBuilder(PREFIX);
+        for (byte each : clientId.getBytes(UTF_8)) {
+            if (name.length() >= TOPIC_LENGTH_MAX) {
+                break;
+            }
+            if (each > 0 && (Character.isLetterOrDigit(each) || VERBATIM.indexOf(each) >= 0)) {
+                name.append((char) each);
+            } else {
+                name.append('%').append(HexFormat.of().withUpperCase().toHexDigits(each));
+            }
+        }
+        return Topic.of(name.toString());
+    }
 }

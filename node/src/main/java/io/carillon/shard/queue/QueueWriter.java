@@ -1,15 +1,18 @@
 package io.carillon.shard.queue;
 
+import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.Queued;
+import io.carillon.record.Stamp;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
+import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.evict.EvictedSessions;
 import io.carillon.shard.evict.LoadedFanOut;
 import io.carillon.shard.state.Client;
@@ -270,12 +273,48 @@ public final class QueueWriter {
 
         void add(Target target, DurableSubscriber subscriber) {
             SinkQueue sink = subscriber.sink();
-            if (sink == null) {
+            if (WorkQueueSpec.owns(subscriber.session().row())) {
+                addJob(subscriber);
+            } else if (sink == null) {
                 boolean fits = place(publication, target, subscriber, placed);
                 outcome = fits || outcome.isError() ? outcome : ReasonCode.QUOTA_EXCEEDED;
             } else if (sink.session.takes(
                     publication.message().topic(), publication.publisherId())) {
                 add(sink, subscriber);
+            }
+        }
+
+        /**
+         * A full work queue is an error, because MQTT 3.x would acknowledge an exceeded quota. One
+         * that is no longer declared must not stop publishers.
+         */
+        private void addJob(DurableSubscriber queue) {
+            Message job =
+                    new Stamp(shard.now(), publication.publisherId(), null)
+                            .onExpiring(publication.message());
+            DurableSession session = queue.session();
+            Queued queued =
+                    session.outbox().isFullFor(job.bytes())
+                            ? null
+                            : session.outbox()
+                                    .offer(
+                                            job,
+                                            QoS.AT_LEAST_ONCE,
+                                            false,
+                                            Publish.NO_IDENTIFIERS,
+                                            null,
+                                            new ClientEffects(shard, queue.client()));
+            if (queued == null) {
+                shard.metrics().queueFull.increment();
+                drop(queue.client(), publication, publication.qos(), DropRecord.Reason.QUEUE_FULL);
+                if (queue.dispatcher != null) {
+                    outcome = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
+                } else if (!outcome.isError()) {
+                    outcome = ReasonCode.QUOTA_EXCEEDED;
+                }
+            } else {
+                shard.queues().addCopy(session.row().session(), queued);
+                placed.add(new Placed(queue.client(), session, queued.seq()));
             }
         }
 

@@ -11,15 +11,24 @@ import java.util.function.Consumer;
 
 /** Gives a queued message of a shared subscription to another member. On the shard's loop. */
 public final class Reassignment {
-private Reassignment() {}
+    private Reassignment() {}
 
-/** Returns false, and never reports an outcome, if no member is ready for it. */
-public static boolean start(ShardContext shard, Client from, Queued queued, Consumer<ReasonCode> outcome) {
-Message message = queued.message();
-String text = queued.sharedFilter();
-if (message == null || text == null || !shard.trie().hasReadyMember(TopicFilter.of(text))) { return false; }
-shard.metrics().sharedReassigned.increment();
-shard.publisher().get().redispatch(new Publication(message, queued.qos(), queued.retain(), null), TopicFilter.of(text), from.id, shard.receipt(outcome));
-return true;
-}
+    /** Returns false, and never reports an outcome, if no member is ready for it. */
+    public static boolean start(
+            ShardContext shard, Client from, Queued queued, Consumer<ReasonCode> outcome) {
+        Message message = queued.message();
+        String text = queued.sharedFilter();
+        if (message == null || text == null || !shard.trie().hasReadyMember(TopicFilter.of(text))) {
+            return false;
+        }
+        shard.metrics().sharedReassigned.increment();
+        shard.publisher()
+                .get()
+                .redispatch(
+                        new Publication(message, queued.qos(), queued.retain(), null),
+                        TopicFilter.of(text),
+                        from.id,
+                        shard.receipt(outcome));
+        return true;
+    }
 }

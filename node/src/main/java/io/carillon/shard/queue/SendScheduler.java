@@ -42,6 +42,8 @@ public final class SendScheduler {
             SinkQueue sink = client.sink();
             if (sink != null) {
                 sink.wake();
+            } else if (client.subscriber != null && client.subscriber.dispatcher != null) {
+                client.subscriber.dispatcher.run();
             }
         }
     }
@@ -67,7 +69,8 @@ public final class SendScheduler {
                 if (shard.queues().isMemoryFull()) {
                     forgetReadAhead();
                 }
-                settle(client, session); client.requireSubscriber().updateStalled(shard);
+                settle(client, session);
+                client.requireSubscriber().updateStalled(shard);
                 Client.Feed feed = client.feed;
                 if (feed != null) {
                     feed.resume();

@@ -42,15 +42,22 @@ record FeatureCopier(BufferedStore target, SessionCopier sessions) {
     }
 
     /** The first leader reports these clients as disconnected. */
-void copyPresence(byte[] value) {
-PresenceRow row = PresenceRow.decode(value);
-FeatureKeys keys = keysOf(row.clientId());
-target.batch().put(Spaces.COUNTERS, keys.key(FeatureKeys.PRESENCE, row.clientId()), row.orphaned().encode());
-byte[] last = keys.key(FeatureKeys.PRESENCE_NUMBER);
-target.putNumber(Spaces.COUNTERS, last, Math.max(row.number(), target.getNumber(Spaces.COUNTERS, last)));
-}
+    void copyPresence(byte[] value) {
+        PresenceRow row = PresenceRow.decode(value);
+        FeatureKeys keys = keysOf(row.clientId());
+        target.batch()
+                .put(
+                        Spaces.COUNTERS,
+                        keys.key(FeatureKeys.PRESENCE, row.clientId()),
+                        row.orphaned().encode());
+        byte[] last = keys.key(FeatureKeys.PRESENCE_NUMBER);
+        target.putNumber(
+                Spaces.COUNTERS,
+                last,
+                Math.max(row.number(), target.getNumber(Spaces.COUNTERS, last)));
+    }
 
-private FeatureKeys keysOf(String owner) {
+    private FeatureKeys keysOf(String owner) {
         return new FeatureKeys(sessions.shardOf(owner));
     }
 

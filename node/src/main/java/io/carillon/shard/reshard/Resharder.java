@@ -143,7 +143,8 @@ public final class Resharder {
             case RETAINED -> copyRetained(Rows.decodeRetained(value));
             case DELAYED -> features.copyDelayed(key, value);
             case OUTBOX -> features.copyOutbox(value);
-            case PRESENCE -> features.copyPresence(value); case METADATA -> metadata.add(key, value, target.batch());
+            case PRESENCE -> features.copyPresence(value);
+            case METADATA -> metadata.add(key, value, target.batch());
             case UNKNOWN ->
                     throw new StorageException(
                             "unknown kind of row; restore with the release that made the backup, or a later one",

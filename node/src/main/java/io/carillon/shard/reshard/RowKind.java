@@ -25,7 +25,8 @@ enum RowKind {
     BROADCAST,
     BROADCAST_PROGRESS,
     DELAYED,
-    OUTBOX, PRESENCE,
+    OUTBOX,
+    PRESENCE,
     /** Counters, totals and indexes, which follow from the other rows. */
     DERIVED,
     UNKNOWN;
@@ -73,12 +74,14 @@ enum RowKind {
     private static RowKind ofFeature(byte[] key) {
         return switch (FeatureKeys.kindOf(key)) {
             case FeatureKeys.DELAYED -> DELAYED;
-            case FeatureKeys.OUTBOX -> OUTBOX; case FeatureKeys.PRESENCE -> PRESENCE;
+            case FeatureKeys.OUTBOX -> OUTBOX;
+            case FeatureKeys.PRESENCE -> PRESENCE;
             case FeatureKeys.DELAYED_COUNT,
                     FeatureKeys.DELAYED_TOTALS,
                     FeatureKeys.DELAYED_USER,
                     FeatureKeys.OUTBOX_HEAD,
-                    FeatureKeys.OUTBOX_END, FeatureKeys.PRESENCE_NUMBER ->
+                    FeatureKeys.OUTBOX_END,
+                    FeatureKeys.PRESENCE_NUMBER ->
                     DERIVED;
             default -> UNKNOWN;
         };

@@ -4,6 +4,7 @@ import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeadLetterSession;
+import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.shard.will.Wills;
@@ -40,11 +41,12 @@ final class SessionCopier {
 
     /** Gives a session its new number. */
     SessionRow relocate(int oldShard, SessionRow old) {
-        String sinkQueue = DeadLetterSession.queueOf(old.clientId());
+        String queue =
+                WorkQueueSpec.owns(old)
+                        ? WorkQueueSpec.queueOfDeadLetters(old)
+                        : DeadLetterSession.queueOf(old.clientId());
         String clientId =
-                sinkQueue == null
-                        ? old.clientId()
-                        : DeadLetterSession.clientId(sinkQueue, this::shardOf);
+                queue == null ? old.clientId() : DeadLetterSession.clientId(queue, this::shardOf);
         int shard = shardOf(clientId);
         long count = ++counts[shard];
         long number = Keys.number(shard, count);

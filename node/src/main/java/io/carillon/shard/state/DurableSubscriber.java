@@ -15,8 +15,13 @@ public final class DurableSubscriber implements Subscriber {
     private final @Nullable SinkQueue sink;
     private final Partitions partitions;
     private volatile boolean online;
-    private volatile boolean stalled; private boolean denied; private boolean left;
+    private volatile boolean stalled;
+    private boolean denied;
+    private boolean left;
     private boolean evicted;
+
+    /** Runs when a work queue has new messages. On its shard's loop. */
+    public @Nullable Runnable dispatcher;
 
     /** The number of its next broadcast, or -1 until that is read. On its shard's loop. */
     public long nextBroadcast = -1;
@@ -91,15 +96,38 @@ public final class DurableSubscriber implements Subscriber {
         return online;
     }
 
-@Override public boolean stalled() { return stalled; }
+    @Override
+    public boolean stalled() {
+        return stalled;
+    }
 
-/** Call when its backlog or its connection has changed. */
-public void updateStalled(ShardContext shard) {
-long unsent = session.outbox().messages() - session.outbox().inflight();
-boolean now = online && (denied || shard.settings().features().shared().isBacklogged(unsent, stalled));
-if (now != stalled) { stalled = now; shard.trie().stalledChanged(this, session.subscriptions().values()); } }
+    /** Call when its backlog or its connection has changed. */
+    public void updateStalled(ShardContext shard) {
+        long unsent = session.outbox().messages() - session.outbox().inflight();
+        boolean now =
+                online
+                        && (denied
+                                || shard.settings()
+                                        .features()
+                                        .shared()
+                                        .isBacklogged(unsent, stalled));
+        if (now != stalled) {
+            stalled = now;
+            shard.trie().stalledChanged(this, session.subscriptions().values());
+        }
+    }
 
-/** Its ACL has denied a message of a shared subscription. */
-public void skipForAWhile(ShardContext shard) {
-if (!denied) { denied = true; updateStalled(shard); shard.schedule(SharedSettings.DENIED_MILLIS, () -> { denied = false; updateStalled(shard); }); } }
+    /** Its ACL has denied a message of a shared subscription. */
+    public void skipForAWhile(ShardContext shard) {
+        if (!denied) {
+            denied = true;
+            updateStalled(shard);
+            shard.schedule(
+                    SharedSettings.DENIED_MILLIS,
+                    () -> {
+                        denied = false;
+                        updateStalled(shard);
+                    });
+        }
+    }
 }

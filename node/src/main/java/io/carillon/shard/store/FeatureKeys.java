@@ -39,12 +39,12 @@ public record FeatureKeys(int shard) {
     public static final char OUTBOX_END = 'e';
 
     /** Client ID → {@link PresenceRow}. */
-public static final char PRESENCE = 'p';
+    public static final char PRESENCE = 'p';
 
-/** The last connection number. */
-public static final char PRESENCE_NUMBER = 'n';
+    /** The last connection number. */
+    public static final char PRESENCE_NUMBER = 'n';
 
-private static final int PREFIX_BYTES = 4;
+    private static final int PREFIX_BYTES = 4;
 
     /** The kind of a row, or 0 if it is none of these. */
     public static char kindOf(byte[] key) {

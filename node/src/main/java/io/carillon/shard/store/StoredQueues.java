@@ -251,12 +251,17 @@ public final class StoredQueues implements QueueStore {
         return found.size() <= entriesMax ? found : found.subList(0, entriesMax);
     }
 
-    /** Like {@link #read}, but empty only at the end: removed entries count towards a page's bytes while their chunk exists. */
-public List<Queued> readSome(long session, long fromSeq, long toSeq, int entriesMax, long bytesMax) {
-List<Queued> page = read(session, fromSeq, toSeq, entriesMax, bytesMax);
-return page.isEmpty() ? read(session, fromSeq, toSeq, 1, Long.MAX_VALUE) : page; }
+    /**
+     * Like {@link #read}, but empty only at the end: removed entries count towards a page's bytes
+     * while their chunk exists.
+     */
+    public List<Queued> readSome(
+            long session, long fromSeq, long toSeq, int entriesMax, long bytesMax) {
+        List<Queued> page = read(session, fromSeq, toSeq, entriesMax, bytesMax);
+        return page.isEmpty() ? read(session, fromSeq, toSeq, 1, Long.MAX_VALUE) : page;
+    }
 
-@Override
+    @Override
     public End end(long session) {
         SessionQueue queue = of(session);
         makeReadable(queue, Long.MAX_VALUE);

@@ -30,7 +30,10 @@ class FeatureFormatsFuzzTest {
                 "$delayed/15/a/b".getBytes(UTF_8),
                 "$delayed/99999999999/$".getBytes(UTF_8),
                 new DelayedId(7, -1).toString().getBytes(UTF_8),
-                new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(), "spBv1.0/g/DBIRTH/e/d".getBytes(UTF_8), "$sparkplug/certificates/".getBytes(UTF_8), new PendingMessage(
+                new PresenceRow("c", null, "10.0.0.1:5", 1, 2, 3).encode(),
+                "spBv1.0/g/DBIRTH/e/d".getBytes(UTF_8),
+                "$sparkplug/certificates/".getBytes(UTF_8),
+                new PendingMessage(
                                 "ann",
                                 -5,
                                 message,
@@ -47,12 +50,15 @@ class FeatureFormatsFuzzTest {
                 data.length,
                 () -> {
                     text(new String(data, UTF_8));
-                    row(data, PresenceRow::decode, PresenceRow::encode); row(data, PendingMessage::decode, PendingMessage::encode);
+                    row(data, PresenceRow::decode, PresenceRow::encode);
+                    row(data, PendingMessage::decode, PendingMessage::encode);
                 });
     }
 
     private static void text(String text) {
-        assertEquals(3, PresenceEvent.topic(text).levels().length); assertFalse(PresenceEvent.topic(text).hasControlCharacter()); DelayedId id = DelayedId.parse(text);
+        assertEquals(3, PresenceEvent.topic(text).levels().length);
+        assertFalse(PresenceEvent.topic(text).hasControlCharacter());
+        DelayedId id = DelayedId.parse(text);
         if (id != null) {
             assertEquals(text, id.toString());
         }
@@ -62,7 +68,12 @@ class FeatureFormatsFuzzTest {
         } catch (InvalidTopic _) {
             return;
         }
-        Topic certificate = SparkplugTopics.certificateOf(topic); if (certificate != null) { assertEquals(topic, SparkplugTopics.originalOf(certificate)); } assertNotEquals(topic, SparkplugTopics.originalOf(topic)); DelayedTopic delayed = DelayedTopic.parse(topic);
+        Topic certificate = SparkplugTopics.certificateOf(topic);
+        if (certificate != null) {
+            assertEquals(topic, SparkplugTopics.originalOf(certificate));
+        }
+        assertNotEquals(topic, SparkplugTopics.originalOf(topic));
+        DelayedTopic delayed = DelayedTopic.parse(topic);
         if (delayed != null) {
             assertFalse(delayed.target().isReserved());
             assertEquals(

@@ -26,6 +26,7 @@ final class Subcommands {
         ALL.put("subscription", SubscriptionCommand::new);
         ALL.put("retained", RetainedCommand::new);
         ALL.put("delayed", DelayedCommand::new);
+        ALL.put("work-queue", WorkQueueCommand::new);
         ALL.put("user", UserCommand::new);
         ALL.put("ban", BanCommand::new);
         ALL.put("bridge", BridgeCommand::new);

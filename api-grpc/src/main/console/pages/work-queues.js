@@ -1,0 +1,43 @@
+/** @import { ListWorkQueuesResponse, WorkQueue } from 'carillon' */
+/** @import { View } from '../view.js' */
+
+import { call, may } from '../api.js';
+import { address, badge, count, duration, name } from '../parts/format.js';
+import { missing, table } from '../parts/layout.js';
+import { html } from '../toolkit.js';
+
+const REPLAY = 'WorkQueueService/ReplayWorkQueue';
+
+/** @param {View} view */
+export function workQueues(view) {
+  /** @type {ListWorkQueuesResponse | undefined} */
+  let found;
+  /** @type {Record<string, (queue: WorkQueue) => unknown>} */
+  const columns = {
+    Filter: (each) => name(each.filter),
+    Strategy: (each) => each.strategy,
+    Node: (each) => each.node || badge('bad', 'unavailable'),
+    '>Workers': (each) => count(each.workers),
+    '>Backlog': (each) => html`<a href=${address('client', { id: each.clientId })}>${count(each.messages)}</a>`,
+    '>Oldest': (each) => duration(`${each.oldestAgeSeconds}s`),
+    '>Dead letters': (each) =>
+      html`<a href=${address('client', { id: each.deadLetterClientId })}>${count(each.deadLetters)}</a>`,
+    ...(may(REPLAY) && { Actions: (each) => view.button('Replay', REPLAY, () => replay(each)) }),
+  };
+  view.show(
+    () => html`<h1>Work queues</h1>
+      <section>
+        ${missing(found)}
+        ${table('Work queues', found?.queues, columns, 'No work queues. Declare them under workQueues in the configuration.')}
+      </section>`,
+  );
+  view.poll(3000, async () => {
+    found = await call('WorkQueueService/ListWorkQueues');
+  });
+}
+
+/** @param {WorkQueue} queue */
+async function replay(queue) {
+  const { messages, more } = await call(REPLAY, { name: queue.name });
+  return `Dead letters replayed: ${count(messages)}.${more ? ' More remain.' : ''}`;
+}

@@ -1,0 +1,55 @@
+package io.carillon.api.server;
+
+import com.google.rpc.Code;
+import io.carillon.api.Refused;
+import io.carillon.api.between.NodeAnswer;
+import io.carillon.api.v1.ListWorkQueuesRequest;
+import io.carillon.api.v1.ListWorkQueuesResponse;
+import io.carillon.api.v1.ReplayWorkQueueRequest;
+import io.carillon.api.v1.ReplayWorkQueueResponse;
+import io.carillon.api.v1.WorkQueue;
+import io.carillon.api.v1.WorkQueueServiceGrpc;
+import io.grpc.stub.StreamObserver;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Lists work queues and replays their dead letters. */
+final class WorkQueueApi extends WorkQueueServiceGrpc.WorkQueueServiceImplBase {
+    private final NodeFanOut nodes;
+
+    WorkQueueApi(NodeFanOut nodes) {
+        this.nodes = nodes;
+    }
+
+    @Override
+    public void listWorkQueues(
+            ListWorkQueuesRequest request, StreamObserver<ListWorkQueuesResponse> caller) {
+        Reply.one(caller, () -> merge(nodes.ask(request).understood()));
+    }
+
+    private static ListWorkQueuesResponse merge(NodeFanOut.Said said) {
+        Map<String, WorkQueue> byName = new TreeMap<>();
+        for (NodeAnswer answer : said.answers().values()) {
+            for (WorkQueue queue : answer.getWorkQueues().getQueuesList()) {
+                byName.merge(
+                        queue.getName(),
+                        queue,
+                        (one, other) -> one.getNode().isEmpty() ? other : one);
+            }
+        }
+        return ListWorkQueuesResponse.newBuilder()
+                .addAllQueues(byName.values())
+                .addAllMissingNodes(said.refusals().keySet())
+                .build();
+    }
+
+    @Override
+    public void replayWorkQueue(
+            ReplayWorkQueueRequest request, StreamObserver<ReplayWorkQueueResponse> caller) {
+        Refused noLeader =
+                new Refused(
+                        Code.UNAVAILABLE,
+                        "the queue's shard has no leader; try again, and check carillonctl cluster status");
+        Reply.one(caller, () -> nodes.askLeader(request, noLeader).getWorkQueueReplayed());
+    }
+}

@@ -1,0 +1,64 @@
+package io.carillon.shard.api;
+
+import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.Principal;
+import io.carillon.record.SessionRow;
+import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A declared work queue and its client IDs, which all belong to one shard.
+ *
+ * @param workerId under which all its workers attach to that shard; no MQTT client can have it
+ */
+public record WorkQueueSpec(
+        WorkQueueConfig config, int shard, String queueId, String deadLetterId, String workerId) {
+    /** The owner of a queue's session and of its dead letters. */
+    public static final Principal OWNER = Principal.user("$work-queue");
+
+    /**
+     * A worker's connection could not send a message; any other error is the worker's own refusal.
+     */
+    public static final ReasonCode NOT_SENT = ReasonCode.QUOTA_EXCEEDED;
+
+    private static final String PREFIX = "$queue/";
+    private static final String WORKER_PREFIX = "\0";
+
+    public static WorkQueueSpec of(WorkQueueConfig config, ToIntFunction<String> shardOf) {
+        String queueId = PREFIX + config.name();
+        int shard = shardOf.applyAsInt(queueId);
+        String workerId =
+                IntStream.iterate(0, i -> i + 1)
+                        .mapToObj(i -> WORKER_PREFIX + config.name() + "/" + i)
+                        .filter(id -> shardOf.applyAsInt(id) == shard)
+                        .findFirst()
+                        .orElseThrow();
+        return new WorkQueueSpec(
+                config, shard, queueId, DeadLetterSession.clientId(queueId, shardOf), workerId);
+    }
+
+    public static boolean isWorker(String clientId) {
+        return clientId.startsWith(WORKER_PREFIX);
+    }
+
+    /**
+     * Whether it is the session of a work queue or its dead letters, declared on this node or not.
+     */
+    public static boolean owns(SessionRow row) {
+        return row.attachment() == 0
+                && row.clientId().startsWith(PREFIX)
+                && row.principal().equals(OWNER);
+    }
+
+    /** The queue whose dead letters the session holds; else null. */
+    public static @Nullable String queueOfDeadLetters(SessionRow row) {
+        int slash = owns(row) ? row.clientId().indexOf('/', PREFIX.length()) : -1;
+        return slash < 0 ? null : row.clientId().substring(0, slash);
+    }
+
+    public String name() {
+        return config.name();
+    }
+}

@@ -1,0 +1,128 @@
+package io.carillon.shard.work;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.record.Queued;
+import io.carillon.session.Outbox;
+import io.carillon.session.QueueSize;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The stored side of a work queue: its session and that of its dead letters. */
+final class JobStore {
+    private static final int PAGE_ENTRIES = 256;
+    private static final long PAGE_BYTES = 256 * 1024;
+
+    private final ShardContext shard;
+    private final DurableSubscriber queue;
+    private final DurableSubscriber letters;
+    private long readSeq;
+
+    JobStore(ShardContext shard, DurableSubscriber queue, DurableSubscriber letters) {
+        this.shard = shard;
+        this.queue = queue;
+        this.letters = letters;
+    }
+
+    /** True once an operator has deleted one of the sessions. */
+    boolean isDeleted() {
+        return queue.session().ended() || letters.session().ended();
+    }
+
+    QueueSize size() {
+        return outbox(queue).size();
+    }
+
+    long deadLetters() {
+        return outbox(letters).size().messages();
+    }
+
+    /** The next committed messages; empty if there are none. */
+    List<Queued> readNext() {
+        List<Queued> page = outbox(queue).peek(readSeq, PAGE_ENTRIES, PAGE_BYTES);
+        if (page.isEmpty()) { // or its first chunks hold only messages that were read before
+            page = outbox(queue).peek(readSeq, 1, Long.MAX_VALUE);
+        }
+        if (!page.isEmpty()) {
+            readSeq = page.getLast().seq() + 1;
+        }
+        return page;
+    }
+
+    /** Tells the queue where it begins now. */
+    void trim(@Nullable Job oldest) {
+        outbox(queue).removedBelow(oldest == null ? readSeq : oldest.entry.seq());
+    }
+
+    boolean isPurged(Job job) {
+        return job.entry.seq() < outbox(queue).oldestSeq();
+    }
+
+    void remove(Job job) {
+        if (!isPurged(job)) {
+            outbox(queue).remove(job.entry, effects(queue));
+        }
+    }
+
+    /** False if the dead-letter queue is full. */
+    boolean deadLetter(Job job) {
+        return isPurged(job) || move(job.entry, queue, letters);
+    }
+
+    /** Moves one page of dead letters back; returns how many, or -1 if the queue is full. */
+    int replay(long endSeq, Runnable whenDurable) {
+        List<Queued> page =
+                shard.queues()
+                        .readSome(
+                                letters.session().row().session(),
+                                0,
+                                endSeq,
+                                PAGE_ENTRIES,
+                                PAGE_BYTES);
+        int moved = 0;
+        while (moved < page.size() && move(page.get(moved), letters, queue)) {
+            moved++;
+        }
+        long end = outbox(queue).endSeq();
+        shard.journal()
+                .whenDurable(
+                        () -> {
+                            outbox(queue).committed(end - 1);
+                            whenDurable.run();
+                        });
+        return moved == 0 && !page.isEmpty() ? -1 : moved;
+    }
+
+    /** Both halves are in one record: whatever may read, and so close the record, comes first. */
+    private boolean move(Queued entry, DurableSubscriber from, DurableSubscriber to) {
+        Message message = Objects.requireNonNull(entry.message());
+        if (outbox(to).isFullFor(message.bytes())) {
+            return false;
+        }
+        shard.queues().begin(message, false, false);
+        outbox(from).remove(entry, effects(from));
+        Queued added =
+                outbox(to)
+                        .offer(
+                                message,
+                                entry.qos(),
+                                false,
+                                Publish.NO_IDENTIFIERS,
+                                null,
+                                effects(to));
+        shard.queues().add(to.session().row().session(), Objects.requireNonNull(added));
+        return true;
+    }
+
+    private ClientEffects effects(DurableSubscriber of) {
+        return new ClientEffects(shard, of.client());
+    }
+
+    private static Outbox outbox(DurableSubscriber of) {
+        return of.session().outbox();
+    }
+}

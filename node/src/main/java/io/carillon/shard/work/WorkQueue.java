@@ -1,0 +1,239 @@
+package io.carillon.shard.work;
+
+import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.Queued;
+import io.carillon.session.QueueSize;
+import io.carillon.session.SessionCommand;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.shard.api.WorkQueueStatus;
+import io.carillon.shard.state.ShardContext;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Dispatches one queue to its workers. A message stays stored until a worker acknowledges it, so
+ * nothing here needs to survive a failover.
+ */
+final class WorkQueue {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+
+    /** How far a sticky strategy looks past the messages of busy workers. */
+    private static final int READ_AHEAD = 1_024;
+
+    private static final long MEMORY_BYTES_MAX = 16L << 20;
+
+    private final ShardContext shard;
+    private final WorkQueueConfig config;
+    private final JobStore store;
+    private final WorkerPool workers;
+
+    /** All jobs in memory, oldest first. */
+    private final LinkedHashSet<Job> jobs = new LinkedHashSet<>();
+
+    private final TreeMap<Long, Job> waiting = new TreeMap<>();
+
+    /** Dead letters for which there is no room yet. */
+    private final ArrayDeque<Job> dead = new ArrayDeque<>();
+
+    private long bytes;
+    private long acknowledged;
+    private long redelivered;
+    private boolean scheduled;
+
+    WorkQueue(ShardContext shard, WorkQueueConfig config, JobStore store) {
+        this.shard = shard;
+        this.config = config;
+        this.store = store;
+        this.workers = new WorkerPool(config.strategy());
+    }
+
+    JobStore store() {
+        return store;
+    }
+
+    void join(long attachment, ClientChannel channel, int receiveMaximum) {
+        Worker former = workers.find(attachment);
+        if (former != null) {
+            leave(former, false);
+            former.channel.refused(ReasonCode.USE_ANOTHER_SERVER, "the worker has reattached");
+        }
+        workers.add(
+                new Worker(attachment, channel, Math.min(receiveMaximum, config.inflightMax())));
+        wake();
+    }
+
+    void execute(long attachment, SessionCommand command) {
+        Worker worker = workers.find(attachment);
+        if (worker == null) {
+            return;
+        }
+        if (command instanceof SessionCommand.Detach) {
+            leave(worker, true);
+        } else if (command instanceof SessionCommand.Packets(var packets) && !store.isDeleted()) {
+            for (Packet packet : packets) {
+                if (packet instanceof Puback ack) {
+                    acknowledge(worker, ack);
+                }
+            }
+        }
+        wake();
+    }
+
+    private void acknowledge(Worker worker, Puback ack) {
+        Job job = worker.acknowledge(ack.packetId());
+        if (job == null) {
+            return;
+        }
+        workers.unpin(job);
+        if (!ack.reason().isError()) {
+            acknowledged++;
+            store.remove(job);
+            forget(job);
+        } else if (ack.reason() == WorkQueueSpec.NOT_SENT) {
+            requeue(job, true);
+        } else {
+            dead.add(job); // no other worker may get it [MQTT-4.8.2-6]
+        }
+    }
+
+    /** Only the oldest job counts as failed: the worker may not have looked at the others. */
+    private void leave(Worker worker, boolean failed) {
+        workers.remove(worker);
+        boolean blame = failed;
+        for (Job job : worker.jobs()) {
+            requeue(job, blame);
+            blame = false;
+        }
+    }
+
+    private void requeue(Job job, boolean failed) {
+        if (failed && ++job.failures >= config.deliveriesMax()) {
+            dead.add(job);
+        } else {
+            redelivered++;
+            waiting.put(job.entry.seq(), job);
+        }
+    }
+
+    /** Removes all workers, and tells each connection. */
+    void dismiss(Consumer<ClientChannel> farewell) {
+        for (Worker worker : workers.all()) {
+            leave(worker, false);
+            farewell.accept(worker.channel);
+        }
+    }
+
+    /** Dispatches after the tasks that are already queued. */
+    void wake() {
+        if (!scheduled) {
+            scheduled = true;
+            shard.later(this::dispatch);
+        }
+    }
+
+    private void dispatch() {
+        scheduled = false;
+        if (store.isDeleted() || !shard.journal().takesMore()) {
+            return;
+        }
+        storeDeadLetters();
+        try {
+            assignWaiting();
+            if ((workers.hasRoom() || jobs.isEmpty()) && readMore()) {
+                assignWaiting();
+                wake();
+            }
+        } finally {
+            workers.flush();
+        }
+    }
+
+    private void storeDeadLetters() {
+        int before = dead.size();
+        while (!dead.isEmpty() && store.deadLetter(dead.element())) {
+            forget(dead.remove());
+        }
+        if (dead.size() < before) {
+            LOG.info(
+                    "work queue {}: {} messages were rejected or reached maxDeliveries; see carillonctl work-queue list",
+                    config.name(),
+                    before - dead.size());
+        }
+    }
+
+    private void assignWaiting() {
+        long now = shard.clock().earliestMillis();
+        for (Iterator<Job> next = waiting.values().iterator(); next.hasNext(); ) {
+            Job job = next.next();
+            if (store.isPurged(job) || job.message.expired(now)) {
+                shard.metrics().droppedExpired.add(store.isPurged(job) ? 0 : 1);
+                store.remove(job);
+                forget(job);
+                next.remove();
+            } else if (workers.assign(job)) {
+                next.remove();
+            } else if (!workers.hasRoom()) {
+                return;
+            }
+        }
+    }
+
+    private boolean readMore() {
+        if (waiting.size() + dead.size() >= READ_AHEAD
+                || bytes >= Math.min(MEMORY_BYTES_MAX, shard.settings().memoryBytesMax())) {
+            return false;
+        }
+        List<Queued> page = store.readNext();
+        for (Queued entry : page) {
+            Job job = new Job(entry);
+            jobs.add(job);
+            waiting.put(entry.seq(), job);
+            bytes += entry.bytes();
+        }
+        return !page.isEmpty();
+    }
+
+    private void forget(Job job) {
+        jobs.remove(job);
+        bytes -= job.entry.bytes();
+    }
+
+    /** Called about once a second. */
+    WorkQueueStatus tick() {
+        for (Worker worker : workers.all()) {
+            if (worker.tick(config.ackTimeoutMillis())) {
+                leave(worker, true);
+                worker.channel.close(
+                        ReasonCode.QUOTA_EXCEEDED,
+                        "no acknowledgement within workQueues." + config.name() + ".ackTimeout");
+            }
+        }
+        wake();
+        Job oldest = jobs.isEmpty() ? null : jobs.getFirst();
+        store.trim(oldest);
+        long age =
+                oldest == null || oldest.queuedMillis == 0
+                        ? 0
+                        : Math.max(0, shard.now() - oldest.queuedMillis) / 1_000;
+        QueueSize size = store.size();
+        return new WorkQueueStatus(
+                size.messages(),
+                size.bytes(),
+                age,
+                workers.all().size(),
+                jobs.size() - waiting.size() - dead.size(),
+                store.deadLetters(),
+                acknowledged,
+                redelivered);
+    }
+}

@@ -1,0 +1,185 @@
+package io.carillon.shard.work;
+
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Subscription;
+import io.carillon.mqtt.packet.SubscriptionOptions;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.session.DurableSession;
+import io.carillon.session.QueueLimits;
+import io.carillon.session.SessionCommand;
+import io.carillon.shard.api.AttachRequest;
+import io.carillon.shard.api.Attached;
+import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.ReattachRequest;
+import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.shard.lifecycle.Sessions;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ClientEffects;
+import io.carillon.shard.state.DurableSubscriber;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.ShardStopped;
+import io.carillon.storage.StorageException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the declared work queues of a shard, and admits their workers. On the shard's loop. */
+public final class WorkQueues {
+    private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+    private static final SubscriptionOptions OPTIONS =
+            new SubscriptionOptions(
+                    QoS.AT_LEAST_ONCE, false, false, SubscriptionOptions.RetainHandling.NEVER);
+    private static final String NOT_OPEN =
+            "the work queue is not open at its shard's leader; check that node's log and its workQueues settings";
+
+    private final ShardContext shard;
+    private final Sessions sessions;
+    private final LongSupplier attachments;
+    private final List<WorkQueueSpec> specs;
+
+    /** By worker ID. */
+    private final Map<String, WorkQueue> queues = new LinkedHashMap<>();
+
+    private final Set<String> conflicts = new HashSet<>();
+
+    public WorkQueues(ShardContext shard, Sessions sessions, LongSupplier attachments) {
+        this.shard = shard;
+        this.sessions = sessions;
+        this.attachments = attachments;
+        this.specs =
+                shard.settings().features().workQueues().stream()
+                        .filter(spec -> spec.shard() == shard.number())
+                        .toList();
+    }
+
+    /** Called before the shard announces its routes, and then about once a second. */
+    public void tick() {
+        for (WorkQueueSpec spec : specs) {
+            try {
+                WorkQueue queue = queues.get(spec.workerId());
+                if (queue != null && queue.store().isDeleted()) {
+                    queue.dismiss(
+                            channel ->
+                                    channel.close(
+                                            ReasonCode.ADMINISTRATIVE_ACTION,
+                                            "an operator deleted the work queue's session"));
+                    queues.remove(spec.workerId());
+                }
+                queue = queues.computeIfAbsent(spec.workerId(), _ -> open(spec));
+                if (queue != null) {
+                    shard.metrics().workQueues.put(spec.name(), queue.tick());
+                }
+            } catch (ShardStopped | StorageException e) {
+                LOG.warn("work queue {} is unavailable: {}; retrying", spec.name(), e.getMessage());
+            }
+        }
+    }
+
+    private @Nullable WorkQueue open(WorkQueueSpec spec) {
+        DurableSubscriber stored = session(spec, spec.queueId());
+        DurableSubscriber letters = session(spec, spec.deadLetterId());
+        if (stored == null || letters == null) {
+            return null;
+        }
+        subscribe(stored, new Subscription(TopicFilter.of(spec.config().filter()), OPTIONS, 0));
+        WorkQueue queue = new WorkQueue(shard, spec.config(), new JobStore(shard, stored, letters));
+        stored.dispatcher = queue::wake;
+        return queue;
+    }
+
+    /** Null if a client had the ID before the queue was declared; its session is kept. */
+    private @Nullable DurableSubscriber session(WorkQueueSpec spec, String id) {
+        Client known = sessions.find(id);
+        Client client = known == null ? sessions.openInternal(id, WorkQueueSpec.OWNER) : known;
+        DurableSession session = client.session;
+        if (session == null || !WorkQueueSpec.owns(session.row())) {
+            if (conflicts.add(id)) {
+                LOG.error(
+                        "work queue {} cannot open because a client uses the ID {}; rename the queue or delete that session",
+                        spec.name(),
+                        id);
+            }
+            return null;
+        }
+        session.outbox()
+                .setLimits(
+                        new QueueLimits(
+                                spec.config().messagesMax(), spec.config().bytesMax(), false, 1));
+        return client.requireSubscriber();
+    }
+
+    private void subscribe(DurableSubscriber queue, Subscription wanted) {
+        ClientEffects effects = new ClientEffects(shard, queue.client());
+        queue.session().subscribe(wanted, effects);
+        shard.trie().subscribe(queue, wanted);
+        for (Subscription each : List.copyOf(queue.session().subscriptions().values())) {
+            if (!each.equals(wanted)) {
+                queue.session().unsubscribe(each.filter().text(), effects);
+                shard.trie().unsubscribe(queue, each.filter());
+            }
+        }
+        shard.sessionQuota().count(queue.client());
+    }
+
+    public void attach(AttachRequest request) {
+        WorkQueue queue = queues.get(request.clientId());
+        if (queue == null) {
+            request.channel().refused(ReasonCode.SERVER_UNAVAILABLE, NOT_OPEN);
+            return;
+        }
+        long attachment = attachments.getAsLong();
+        // As durable, so that acknowledgements for a former leader never reach the next one.
+        request.channel().attached(new Attached(attachment, true, true));
+        queue.join(attachment, request.channel(), request.receiveMaximum());
+    }
+
+    public void reattach(ReattachRequest request) {
+        WorkQueue queue = queues.get(request.clientId());
+        if (queue == null) {
+            request.channel().close(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, NOT_OPEN);
+        } else {
+            queue.join(request.attachment(), request.channel(), request.receiveMaximum());
+        }
+    }
+
+    public void execute(String workerId, long attachment, SessionCommand command) {
+        WorkQueue queue = queues.get(workerId);
+        if (queue != null) {
+            queue.execute(attachment, command);
+        }
+    }
+
+    /**
+     * Moves one page of the dead letters below a position back; returns how many, or -1 if the
+     * queue is full.
+     */
+    public int replay(WorkQueueSpec spec, long endSeq) {
+        shard.journal().requireRoom();
+        WorkQueue queue = queues.get(spec.workerId());
+        if (queue == null || queue.store().isDeleted()) {
+            throw new ShardStopped(NOT_OPEN);
+        }
+        return queue.store().replay(endSeq, queue::wake);
+    }
+
+    /**
+     * This leader stops dispatching. With {@code USE_ANOTHER_SERVER}, workers stay connected and
+     * reattach.
+     */
+    public void end(ReasonCode reason, String cause) {
+        Consumer<ClientChannel> farewell =
+                reason == ReasonCode.USE_ANOTHER_SERVER
+                        ? channel -> channel.refused(reason, cause)
+                        : channel -> channel.close(reason, cause);
+        queues.values().forEach(queue -> queue.dismiss(farewell));
+        specs.forEach(spec -> shard.metrics().workQueues.remove(spec.name()));
+    }
+}

@@ -1,0 +1,205 @@
+package io.carillon.shard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.config.node.WorkQueueConfig.Strategy;
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.MessageProperties;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.Topic;
+import io.carillon.shard.api.DelaySettings;
+import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.ShardFeatures;
+import io.carillon.shard.api.ShardSettings;
+import io.carillon.shard.api.SharedSettings;
+import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.shard.api.WorkQueueStatus;
+import io.carillon.shard.store.Spaces;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Dispatch, redelivery and dead letters of a work queue. */
+class WorkQueueTest {
+    private TestNode node = start(Strategy.ROUND_ROBIN);
+
+    static ShardSettings settings(Strategy strategy, int shards) {
+        WorkQueueConfig config =
+                new WorkQueueConfig("q", "t/#", strategy, 4, 60_000, 2, 600, 1 << 20);
+        return TestNode.SETTINGS.with(
+                new ShardFeatures(
+                        DelaySettings.OFF,
+                        () -> false,
+                        false,
+                        SharedSettings.OFF,
+                        List.of(WorkQueueSpec.of(config, id -> Shards.number(id, shards)))));
+    }
+
+    private static TestNode start(Strategy strategy) {
+        return TestNode.start(4, settings(strategy, 4));
+    }
+
+    @AfterEach
+    void nothingFailedOnALoop() {
+        node.assertHealthy();
+    }
+
+    @Test
+    void fillsWithoutWorkersAndKeepsWhatIsUnacknowledgedAcrossACrash() {
+        publish(600);
+        TestNode.TestReceipt tooMany = node.publish("t", "x", QoS.AT_LEAST_ONCE);
+        node.advanceSeconds(9);
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, tooMany.outcome());
+        assertEquals(10, status().oldestAgeSeconds());
+        assertEquals(4, worker(node).take().size());
+        assertEquals(596, worker(node).takeMessages().size());
+        node = node.crash();
+        assertEquals(List.of("t=0", "t=1", "t=2", "t=3"), worker(node).takeMessages());
+        assertEquals(new WorkQueueStatus(0, 0, 0, 1, 0, 0, 4, 0), status());
+        assertEquals(List.of(), node.rows(Spaces.QUEUES));
+    }
+
+    @Test
+    void onlyTheMessageThatStopsWorkersBecomesADeadLetter() {
+        publish(3);
+        worker(node).vanish();
+        TestClient hanging = worker(node);
+        node.advanceSeconds(59);
+        assertNull(hanging.channel.closed);
+        node.advanceSeconds(3);
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, hanging.channel.closed);
+        node = node.crash();
+        TestClient healthy = worker(node);
+        assertEquals(List.of("t=1", "t=2"), healthy.takeMessages());
+        assertEquals(1, status().deadLetters());
+        assertEquals(1, replay(node));
+        assertEquals(List.of("t=0"), healthy.takeMessages());
+    }
+
+    @Test
+    void aFullDeadLetterQueueLosesNothing() {
+        TestClient rejecting = worker(node);
+        for (int id = 1; id <= 601; id++) {
+            publish(1);
+            rejecting.send(new Puback(id, ReasonCode.UNSPECIFIED_ERROR));
+        }
+        assertEquals(600, status().deadLetters());
+        assertEquals(1, status().messages());
+    }
+
+    @Test
+    void leastLoadedAvoidsABusyWorkerAndRoundRobinDoesNot() {
+        assertEquals(4, heldByABusyWorker(Strategy.ROUND_ROBIN));
+        assertEquals(1, heldByABusyWorker(Strategy.LEAST_LOADED));
+    }
+
+    private int heldByABusyWorker(Strategy strategy) {
+        node = start(strategy);
+        TestClient busy = worker(node);
+        TestClient quick = worker(node);
+        for (int i = 0; i < 8; i++) {
+            publish(1);
+            quick.takeMessages();
+        }
+        return busy.take().size();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STICKY_TOPIC", "STICKY_PUBLISHER"})
+    void aNewWorkerOvertakesNoMessageOfAKey(Strategy strategy) {
+        node = start(strategy);
+        TestClient first = worker(node);
+        for (int i = 0; i < 200; i++) {
+            boolean byTopic = strategy == Strategy.STICKY_TOPIC;
+            node.publish(
+                    new Publication(
+                            TestNode.message(byTopic ? "t/" + i % 20 : "t", Integer.toString(i)),
+                            QoS.AT_LEAST_ONCE,
+                            false,
+                            byTopic ? "p" : "p" + i % 20));
+        }
+        node.run();
+        List<TestClient> workers = List.of(worker(node), worker(node), first);
+        int[] next = new int[20];
+        for (int round = 0; round < 10; round++) {
+            for (TestClient worker : workers) {
+                for (String message : worker.takeMessages()) {
+                    int number = Integer.parseInt(message.substring(message.indexOf('=') + 1));
+                    assertEquals(next[number % 20]++, number / 20);
+                }
+            }
+        }
+        assertEquals(200, IntStream.of(next).sum());
+        workers.forEach(worker -> assertTrue(worker.channel.sent.size() >= 10));
+    }
+
+    @Test
+    void survivesAPurgeAndTheDeletionOfItsSession() {
+        TestClient worker = worker(node);
+        publish(10);
+        TestSinks.result(
+                node,
+                node.shards.adminCommit("$queue/q", leader -> leader.purge("$queue/q", 10, 100)));
+        assertEquals(4, worker.takeMessages().size());
+        assertEquals(0, status().messages());
+        publish(2);
+        TestSinks.result(
+                node,
+                node.shards.adminCommit("$queue/q", leader -> leader.delete("$queue/q", "test")));
+        worker.takeMessages();
+        assertEquals(0, status().workers());
+        publish(1);
+        assertEquals(List.of("t=0"), worker(node).takeMessages());
+    }
+
+    @Test
+    void anExpiredMessageIsDropped() {
+        node.publish(
+                new Publication(
+                        new Message(
+                                Topic.of("t"),
+                                new byte[1],
+                                MessageProperties.NONE,
+                                node.time.millis() + 2_000),
+                        QoS.AT_MOST_ONCE,
+                        false,
+                        null));
+        assertEquals(1, status().messages());
+        node.advanceSeconds(2);
+        assertEquals(0, status().messages());
+    }
+
+    static TestClient worker(TestNode node) {
+        return TestClient.connect(
+                node,
+                node.shards.features().workQueues().getFirst().workerId(),
+                TestClient.Options.TRANSIENT);
+    }
+
+    static int replay(TestNode node) {
+        WorkQueueSpec spec = node.shards.features().workQueues().getFirst();
+        return TestSinks.result(
+                node,
+                node.shards.adminCommit(
+                        spec.shard(), leader -> leader.workQueues().replay(spec, Long.MAX_VALUE)));
+    }
+
+    private void publish(int count) {
+        IntStream.range(0, count)
+                .forEach(i -> node.publish("t", Integer.toString(i), QoS.AT_LEAST_ONCE));
+        node.run();
+    }
+
+    private WorkQueueStatus status() {
+        node.advanceSeconds(1);
+        return node.metrics.workQueues.get("q");
+    }
+}
