@@ -1,6 +1,6 @@
 package io.carillon.dashboards;
 
-import io.carillon.logging.Json;
+import io.carillon.text.Json;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

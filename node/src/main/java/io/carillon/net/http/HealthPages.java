@@ -1,8 +1,8 @@
 package io.carillon.net.http;
 
-import io.carillon.logging.Json;
 import io.carillon.loop.AnyThread;
 import io.carillon.metrics.Readiness;
+import io.carillon.text.Json;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -2,13 +2,13 @@ package io.carillon.shard.outbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.carillon.logging.Json;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.DisconnectReason;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PresenceRow;
+import io.carillon.text.Json;
 import java.time.Instant;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.carillon.logging;
+package io.carillon.text;
 
 /** Writes text as a JSON string. */
 public final class Json {
