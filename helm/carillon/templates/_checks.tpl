@@ -90,8 +90,9 @@
 
 {{- define "carillon.checks.updateStrategy" -}}
 {{- with .Values.updateStrategy -}}
-{{- if and (eq (toString .type) "OnDelete") .rollingUpdate -}}
-{{- fail "updateStrategy.rollingUpdate conflicts with the type OnDelete: remove one of them" -}}
+{{- /* Reused values keep the partition 0 of a finished canary. */ -}}
+{{- if and (eq (toString .type) "OnDelete") (int (.rollingUpdate).partition) -}}
+{{- fail "updateStrategy.rollingUpdate.partition conflicts with the type OnDelete: set it to 0" -}}
 {{- end -}}
 {{- $copies := int $.Values.cluster.replicas -}}
 {{- $most := max 1 (div (sub $copies 1) 2) -}}

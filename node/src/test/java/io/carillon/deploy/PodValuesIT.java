@@ -187,6 +187,13 @@ final class PodValuesIT {
         assertEquals("OnDelete", stateful(OPEN_SHIFT).getUpdateStrategy().getType());
     }
 
+    @Test
+    void onDeleteMayFollowAFinishedCanary() throws IOException {
+        Chart chart = render("updateStrategy: {type: OnDelete, rollingUpdate: {partition: 0}}");
+
+        assertNull(stateful(chart).getUpdateStrategy().getRollingUpdate());
+    }
+
     /** Otherwise a server-side apply could not switch to OnDelete. */
     @Test
     void helmOwnsThePartition() {
