@@ -101,11 +101,16 @@ public final class Drain {
                 tryToHandOver(each);
             }
         }
-        boolean hopeless = led.stream().allMatch(each -> each.voters().size() == 1);
+        boolean hopeless = led.stream().allMatch(this::hasNoSuccessor);
         boolean late = clock.millis() - startMillis >= settings.millisMax();
         if (late || (running.isEmpty() && hopeless)) {
             done.complete(report(led));
         }
+    }
+
+    /** As when all nodes stop at once: no follower is left to wait for. */
+    private boolean hasNoSuccessor(Ownership shard) {
+        return fit.get().stream().noneMatch(node -> !node.equals(self) && shard.isHeldBy(node));
     }
 
     /** The schedule spreads the transfers over half of the time; the rest is a reserve. */

@@ -142,6 +142,15 @@ class DrainTest {
     }
 
     @Test
+    void doesNotWaitWhenAllOtherNodesAreStopping() {
+        lead(3);
+        fit.clear();
+        CompletableFuture<DrainReport> done = start();
+        assertTrue(done.isDone());
+        assertEquals(3, done.join().left().size());
+    }
+
+    @Test
     void aShardThatComesBackIsHandedOverAgain() {
         lead(2);
         CompletableFuture<DrainReport> done = start();
