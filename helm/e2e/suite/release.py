@@ -92,7 +92,7 @@ class Release:
 
     def delete_namespace(self) -> None:
         if self.namespace_exists():
-            self.kubectl(f"delete namespace {self.namespace}")
+            self.kubectl(f"delete namespace {self.namespace} --ignore-not-found")
 
 
 def is_ready(pod: Any) -> bool:

@@ -36,7 +36,8 @@ def restore(f: Fixture) -> None:
     f.restored.helm("test carillon --logs")
     f.load.call(f"verify-checkpoint {f.restored.host}")
     f.audit(f.restored)
-    f.restored.delete_namespace()
+    # Kubernetes takes minutes to finalize a namespace whose pods have a long grace period.
+    f.restored.kubectl(f"delete namespace {f.restored.namespace} --wait=false")
 
 
 def restart_all(f: Fixture) -> None:
