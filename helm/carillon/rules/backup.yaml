@@ -4,7 +4,7 @@ groups:
   - name: carillon-backup
     rules:
       - alert: CarillonBackupStale
-        expr: time() - max by (job) (carillon_cluster_backup_last_success_timestamp_seconds > 0) > 26 * 3600
+        expr: time() - max by (job) (carillon_backup_last_success_timestamp_seconds > 0) > 26 * 3600
         for: 30m
         labels:
           severity: warning

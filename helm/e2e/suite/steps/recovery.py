@@ -4,7 +4,7 @@ from ..fixture import Fixture
 from ..release import NODES
 from ..shell import require
 
-LAST_BACKUP = "cluster_backup_last_success_timestamp_seconds"
+LAST_BACKUP = "backup_last_success_timestamp_seconds"
 
 
 def backup(f: Fixture) -> None:

@@ -5,13 +5,13 @@ tests:
   - name: the latest backup of any node counts, and a cluster without backups is ignored
     interval: 5m
     input_series:
-      - series: carillon_cluster_backup_last_success_timestamp_seconds{job="stale", node="a"}
+      - series: carillon_backup_last_success_timestamp_seconds{job="stale", node="a"}
         values: 1x340
-      - series: carillon_cluster_backup_last_success_timestamp_seconds{job="fresh", node="a"}
+      - series: carillon_backup_last_success_timestamp_seconds{job="fresh", node="a"}
         values: 1x340
-      - series: carillon_cluster_backup_last_success_timestamp_seconds{job="fresh", node="b"}
+      - series: carillon_backup_last_success_timestamp_seconds{job="fresh", node="b"}
         values: 0x288 86400x51
-      - series: carillon_cluster_backup_last_success_timestamp_seconds{job="none", node="a"}
+      - series: carillon_backup_last_success_timestamp_seconds{job="none", node="a"}
         values: 0x340
     promql_expr_test:
       - eval_time: 25h

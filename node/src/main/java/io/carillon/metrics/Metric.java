@@ -284,7 +284,7 @@ public enum Metric {
             "Shards of which this node cannot reach a majority of the replicas"),
     LAST_BACKUP(
             GAUGE,
-            "cluster.backup.last.success.timestamp.seconds",
+            "backup.last.success.timestamp.seconds",
             "When this node last served a complete cluster backup; 0 if never"),
     CLUSTER_READY(GAUGE, "cluster.ready", "1 while this node serves clients"),
     CLUSTER_SLOW(

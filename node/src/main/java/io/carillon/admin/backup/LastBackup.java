@@ -1,6 +1,7 @@
 package io.carillon.admin.backup;
 
 import io.carillon.loop.AnyThread;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ public final class LastBackup {
     public LastBackup(Path dataDir) {
         file = dataDir.resolve("last-backup");
         try {
-            epochSecond = Instant.parse(Files.readString(file).strip()).getEpochSecond();
+            epochSecond = Instant.parse(TextFile.read(file).strip()).getEpochSecond();
         } catch (IOException | DateTimeException _) {
             // Reported as never, so that the alert fires.
         }

@@ -6,12 +6,12 @@ import com.google.gson.JsonParser;
 import io.carillon.config.cluster.StatefulSetConfig;
 import io.carillon.pem.CertificateFile;
 import io.carillon.pem.TlsManagers;
+import io.carillon.text.TextFile;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.HttpsURLConnection;
@@ -66,8 +66,7 @@ record Scale(int wanted, int existing) {
             throw new IOException(e);
         }
         request.setRequestProperty(
-                "Authorization",
-                "Bearer " + Files.readString(credentials.resolve("token")).strip());
+                "Authorization", "Bearer " + TextFile.read(credentials.resolve("token")).strip());
     }
 
     static Scale parse(String json) throws IOException {
