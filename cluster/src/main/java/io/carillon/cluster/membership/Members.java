@@ -92,9 +92,14 @@ public final class Members {
      * Keeps nodes that are missing in a list, for {@value #MISSING_MILLIS_MAX} ms at most, while
      * that is true of them; not if this node is missing itself. On the loop.
      */
-    public void keepWhile(Predicate<Peer> isVouchedFor) {
+    public void keepWhile(Predicate<Peer> isVouchedFor, Predicate<NodeId> isStopping) {
         loop.assertInside();
-        vouched = isVouchedFor;
+        // A stopping node that leaves the list has stopped. One that was missing before is still
+        // draining, and dropping it would set this node's view against the others'.
+        vouched =
+                peer ->
+                        (missing.containsKey(peer.node()) || !isStopping.test(peer.node()))
+                                && isVouchedFor.test(peer);
     }
 
     /** All nodes that are there, this one among them, in the order of joining. Any thread. */

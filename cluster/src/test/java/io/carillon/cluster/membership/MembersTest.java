@@ -13,10 +13,12 @@ import io.carillon.loop.ManualLoop;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Tests what a node tells of its cluster, from the lists that it is given. */
@@ -93,6 +95,21 @@ class MembersTest {
     }
 
     @Test
+    void aStoppingNodeStaysOnlyIfItWasMissingBefore() {
+        update(card(1), card(2), card(3));
+        AtomicBoolean stopping = new AtomicBoolean();
+        loop.execute(() -> members.keepWhile(_ -> true, _ -> stopping.get()));
+        update(card(1), card(3));
+        stopping.set(true);
+        loop.advanceMillis(1_000);
+        assertEquals(3, members.present().size());
+        update(card(1));
+        assertEquals(
+                Set.of(node(1), node(2)),
+                members.present().stream().map(Peer::node).collect(Collectors.toSet()));
+    }
+
+    @Test
     void whoIsNotVouchedForAnyMoreIsGoneAtOnce() {
         update(card(1), card(2), card(3));
         AtomicBoolean reached = new AtomicBoolean(true);
@@ -135,7 +152,7 @@ class MembersTest {
     }
 
     private void keepWhile(Predicate<Peer> isVouchedFor) {
-        loop.execute(() -> members.keepWhile(isVouchedFor));
+        loop.execute(() -> members.keepWhile(isVouchedFor, _ -> false));
         loop.runUntilIdle();
     }
 

@@ -191,10 +191,8 @@ final class ClusterProtocols {
     private void followMembers() {
         members()
                 .keepWhile(
-                        peer ->
-                                !others.isLeaving(peer.node())
-                                        && leasing.lease()
-                                                .countsOn(peer.node(), peer.incarnation()));
+                        peer -> leasing.lease().countsOn(peer.node(), peer.incarnation()),
+                        others::isLeaving);
         sender.leaving(node -> departed.open().contains(node));
         dispatcher.members(others::isThere);
         dispatcher.on(PeerMessageType.LEAVING, (from, _) -> others.leaves(from));
