@@ -5,6 +5,7 @@ import io.carillon.testing.HarnessException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -33,7 +34,8 @@ public final class Footprint {
 
     /** Bytes of all files of a folder. */
     public static long diskBytes(Path folder) {
-        try (Stream<Path> files = Files.walk(folder)) {
+        // Files.walk fails if a compaction deletes a file that it has listed.
+        try (Stream<Path> files = Files.list(folder)) {
             return files.mapToLong(Footprint::bytes).sum();
         } catch (IOException | UncheckedIOException e) {
             throw new HarnessException(folder + " cannot be looked at: " + e, e);
@@ -42,6 +44,9 @@ public final class Footprint {
 
     private static long bytes(Path file) {
         try {
+            if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                return diskBytes(file);
+            }
             return Files.isRegularFile(file) ? Files.size(file) : 0;
         } catch (NoSuchFileException e) {
             // The node has deleted it meanwhile.
