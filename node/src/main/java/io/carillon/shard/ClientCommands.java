@@ -241,7 +241,15 @@ final class ClientCommands {
                         shard.settings().needsPrincipal(topic(packet), packet.retain())
                                 ? client.principal
                                 : null);
-        Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
+        boolean delayed = shard.settings().features().delayed().appliesTo(topic(packet));
+        Receipt receipt =
+                shard.receipt(
+                        outcome ->
+                                routed(
+                                        client,
+                                        session,
+                                        exchange,
+                                        delayed ? Receipt.quotaAsFailure(outcome) : outcome));
         Runnable route =
                 exchange.isRetry()
                         ? () -> shard.publisher().get().retry(publication, receipt)

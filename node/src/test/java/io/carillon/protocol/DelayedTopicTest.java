@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import java.io.IOException;
@@ -16,7 +17,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Validation and authorization of delayed messages, as a client sees them. */
 final class DelayedTopicTest {
     @RegisterExtension
-    static final Node NODE = new Node("delayed.enabled=true", "delayed.maxDelay=1h", Node.ACL);
+    static final Node NODE =
+            new Node(
+                    "delayed.enabled=true",
+                    "delayed.maxDelay=1h",
+                    "delayed.maxBytesPerUser=4KiB",
+                    Node.ACL);
 
     @ParameterizedTest
     @CsvSource({
@@ -51,5 +57,31 @@ final class DelayedTopicTest {
                                 .build())
                 .drop();
         reader.expectMessage("bye");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AT_LEAST_ONCE, false",
+        "AT_LEAST_ONCE, true",
+        "EXACTLY_ONCE, false",
+        "EXACTLY_ONCE, true"
+    })
+    void aMessageOverTheQuotaIsNotAcknowledgedInMqtt3(QoS qos, boolean persistent)
+            throws IOException {
+        Hello hello = Hello.from(MqttVersion.V3_1_1, "quota-" + qos + persistent);
+        Peer client = NODE.connect((persistent ? hello.durable() : hello).build());
+        client.send(overQuota(qos));
+        client.connection().expectClosed();
+    }
+
+    @Test
+    void mqtt5ReportsAnExceededQuota() throws IOException {
+        Peer client = NODE.connect(MqttVersion.V5, "quota");
+        client.send(overQuota(QoS.AT_LEAST_ONCE));
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, client.expect(Puback.class).reason());
+    }
+
+    private static Publish overQuota(QoS qos) {
+        return Peer.publish("$delayed/60/open", "x".repeat(5_000), qos, false, 1);
     }
 }

@@ -19,6 +19,7 @@ import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.ShardSettings;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.outbox.DelayedId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -93,6 +94,22 @@ class DelayedPublishTest {
         node = node.crash();
         TestClient.durable(node, "p").send(packet.withDup(true));
         node.advanceSeconds(7);
+        assertEquals(List.of("t=x"), received());
+    }
+
+    @Test
+    void aQos2MessageOverTheQuotaIsStoredWhenItIsRetransmittedLater() {
+        IntStream.range(0, 200).forEach(_ -> publish(node, "user", 1, "old"));
+        Publish packet =
+                new Publish(
+                        TestNode.message("$delayed/1/t", "x"), QoS.EXACTLY_ONCE, false, false, 1);
+        TestClient.durable(node, "p").send(packet);
+        node.run();
+        node.advanceSeconds(3);
+        assertEquals(Collections.nCopies(200, "t=old"), received());
+
+        TestClient.durable(node, "p").send(packet.withDup(true));
+        node.advanceSeconds(3);
         assertEquals(List.of("t=x"), received());
     }
 

@@ -10,9 +10,18 @@ final class PendingAck implements Receipt {
     private final AckQueue queue;
     private final int packetId;
     private final QoS qos;
+    private final boolean droppable;
     private volatile @Nullable ReasonCode outcome;
 
     PendingAck(AckQueue queue, int packetId, QoS qos) {
+        this(queue, packetId, qos, true);
+    }
+
+    /**
+     * @param droppable whether an exceeded quota may be acknowledged to an MQTT 3.x client
+     */
+    PendingAck(AckQueue queue, int packetId, QoS qos, boolean droppable) {
+        this.droppable = droppable;
         this.queue = queue;
         this.packetId = packetId;
         this.qos = qos;
@@ -20,7 +29,7 @@ final class PendingAck implements Receipt {
 
     @Override
     public void done(ReasonCode outcome) {
-        this.outcome = outcome;
+        this.outcome = droppable ? outcome : Receipt.quotaAsFailure(outcome);
         queue.advance();
     }
 

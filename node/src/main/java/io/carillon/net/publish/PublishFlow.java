@@ -155,7 +155,8 @@ public final class PublishFlow implements AckQueue.Sink {
         if (isBridge == null) {
             isBridge = client.isV5() && BridgeProperty.isIn(packet.message().properties());
         }
-        PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
+        boolean droppable = client.isV5() || !delays.appliesTo(packet.message().topic());
+        PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos(), droppable);
         ReasonCode outcome = broker.router().publish(publication(packet), match(route), ack);
         if (outcome != null) {
             acks.answer(packet.packetId(), packet.qos(), outcome);

@@ -55,4 +55,11 @@ public interface Receipt {
             }
         };
     }
+
+    /** MQTT 3.x acknowledges an exceeded quota. A failure makes its publisher keep the message. */
+    static ReasonCode quotaAsFailure(ReasonCode outcome) {
+        return outcome == ReasonCode.QUOTA_EXCEEDED
+                ? ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
+                : outcome;
+    }
 }

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DelayedMessages {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
+    private static final long WARNING_INTERVAL_MILLIS = 60_000;
 
     /** A message that is not due yet, or waits for the outbox. */
     public record Entry(DelayedId id, PendingMessage row) {}
@@ -37,6 +38,7 @@ public final class DelayedMessages {
     private final DelayedQuota quota;
     private final FeatureKeys keys;
     private long count;
+    private long nextWarningMillis;
 
     /** No message sorts before this one, so reads skip the tombstones of published ones. */
     private DelayedId first = DelayedId.FIRST;
@@ -65,6 +67,7 @@ public final class DelayedMessages {
         PendingMessage row = pending(publication, topic);
         if (!quota.admits(row)) {
             shard.metrics().delayedOverLimit.increment();
+            logOverLimit(row.owner());
             return ReasonCode.QUOTA_EXCEEDED;
         }
         DelayedId id =
@@ -87,6 +90,15 @@ public final class DelayedMessages {
             first = id;
         }
         return ReasonCode.SUCCESS;
+    }
+
+    private void logOverLimit(String user) {
+        if (shard.now() >= nextWarningMillis) {
+            nextWarningMillis = shard.now() + WARNING_INTERVAL_MILLIS;
+            LOG.warn(
+                    "rejecting delayed messages of {}: delayed.maxMessagesPerUser, maxBytesPerUser or maxBytes is reached; raise it, or cancel messages with carillonctl delayed cancel",
+                    user.isEmpty() ? "anonymous clients" : "user " + user);
+        }
     }
 
     /** The Message Expiry Interval starts when the message is due, as for a will. */
