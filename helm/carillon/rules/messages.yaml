@@ -85,3 +85,25 @@ groups:
           summary: "The dead-letter queue of sink {{ $labels.sink }} is not empty"
           description: "It holds {{ $value | humanize }} messages. When it is full, the sink stops or drops rejected messages (whenFull)."
           runbook: "carillonctl sink dead-letters list shows the reasons. Fix the cause and replay the messages, or purge them."
+
+      - alert: CarillonWorkQueueStalled
+        expr: >-
+          max by (job, queue) (carillon_work_queue_oldest_age_seconds) > 600
+          unless sum by (job, queue) (increase(carillon_work_queue_acknowledged_total[10m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Work queue {{ $labels.queue }} is stalled"
+          description: "No worker is acknowledging messages, and the oldest has been queued for {{ $value | humanizeDuration }}."
+          runbook: "carillonctl work-queue list shows the workers and the backlog. A full queue rejects its publishers' messages."
+
+      - alert: CarillonWorkQueueHasDeadLetters
+        expr: max by (job, queue) (carillon_work_queue_dead_letters) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Work queue {{ $labels.queue }} has dead letters"
+          description: "{{ $value | humanize }} messages were rejected by a worker or reached maxDeliveries."
+          runbook: "Fix the workers, then run carillonctl work-queue replay. A full dead-letter queue blocks the work queue."

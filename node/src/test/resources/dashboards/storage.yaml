@@ -114,3 +114,25 @@ rows:
           "{{sink}} dead letters": sum by (sink) (rate(carillon_sink_dead_letters_total{$on}[$__rate_interval])) or on () vector(0)
           "{{sink}} dropped": sum by (sink) (rate(carillon_sink_dropped_total{$on}[$__rate_interval])) or on () vector(0)
           "{{sink}} lost by the target": sum by (sink) (rate(carillon_sink_lost_total{$on}[$__rate_interval])) or on () vector(0)
+  - title: Work queues and delayed messages
+    panels:
+      - timeseries: Work queue backlog
+        help: Unacknowledged messages and dead letters of each work queue.
+        queries:
+          "{{queue}}": max by (queue) (carillon_work_queue_messages{$on}) or on () vector(0)
+          "{{queue}} dead letters": max by (queue) (carillon_work_queue_dead_letters{$on}) or on () vector(0)
+      - timeseries: Work queue lag
+        help: Age of each work queue's oldest unacknowledged message.
+        unit: s
+        queries:
+          "{{queue}}": max by (queue) (carillon_work_queue_oldest_age_seconds{$on}) or on () vector(0)
+      - timeseries: Work queue throughput
+        help: Acknowledged and redelivered messages per second.
+        queries:
+          "{{queue}}": sum by (queue) (rate(carillon_work_queue_acknowledged_total{$on}[$__rate_interval])) or on () vector(0)
+          "{{queue}} redelivered": sum by (queue) (rate(carillon_work_queue_redelivered_total{$on}[$__rate_interval])) or on () vector(0)
+      - timeseries: Delayed messages
+        help: Pending delayed messages. The outbox holds due ones and presence events until all subscribers have stored them.
+        queries:
+          pending: sum(carillon_delayed_messages{$on})
+          outbox: sum(carillon_outbox_messages{$on})

@@ -101,3 +101,26 @@ tests:
           - {labels: 'ALERTS{alertname="CarillonSinkBehind", alertstate="firing", job="c", sink="behind", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonSinkHasDeadLetters", alertstate="firing", job="c", sink="neglected", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="CarillonSinkMissesMessages", alertstate="firing", job="c", sink="refusing", severity="warning"}', value: 1}
+
+  - name: a stalled work queue, one that drains an old backlog, and one with dead letters
+    interval: 1m
+    input_series:
+      - series: carillon_work_queue_oldest_age_seconds{job="c", node="a", queue="stalled"}
+        values: 0+60x20
+      - series: carillon_work_queue_acknowledged_total{job="c", node="a", queue="stalled"}
+        values: 7x20
+      - series: carillon_work_queue_oldest_age_seconds{job="c", node="a", queue="draining"}
+        values: 9000x20
+      - series: carillon_work_queue_acknowledged_total{job="c", node="a", queue="draining"}
+        values: 0+5x20
+      - series: carillon_work_queue_dead_letters{job="c", node="a", queue="failing"}
+        values: 2x20
+    promql_expr_test:
+      - eval_time: 8m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples: []
+      - eval_time: 18m
+        expr: ALERTS{alertstate="firing"}
+        exp_samples:
+          - {labels: 'ALERTS{alertname="CarillonWorkQueueStalled", alertstate="firing", job="c", queue="stalled", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="CarillonWorkQueueHasDeadLetters", alertstate="firing", job="c", queue="failing", severity="warning"}', value: 1}

@@ -48,11 +48,12 @@ final class WatchedIT {
     /** No listener has one here. */
     private static final String CERTIFICATE = "carillon_certificate_expiry_timestamp_seconds";
 
-    /** With a sink, so that its series are there. Nobody publishes to it. */
+    /** With an idle sink and work queue, so that their series exist. */
     @RegisterExtension
     static final RunningCluster THREE =
             RunningCluster.onLoopback(
                     3,
+                    "workQueues.idle.filter=idle/#",
                     "sinks.idle.topics=idle/#",
                     "sinks.idle.http.url=http://<host>:" + HTTP_PORT + "/idle");
 
