@@ -38,6 +38,10 @@ class RowsFuzzTest {
     private static final int QUEUE = 5;
     private static final int INBOUND = 6;
     private static final int ORIGIN = 7;
+    private static final int BROADCAST = 9;
+    private static final int EVICTED = 10;
+    private static final int EVICTED_TOTALS = 11;
+    private static final int REFUSAL = 12;
 
     private static final String FILTER = "$share/g/a/#";
     private static final Message MESSAGE =
@@ -54,8 +58,28 @@ class RowsFuzzTest {
                         TopicFilter.of(FILTER), SubscriptionOptions.of(QoS.EXACTLY_ONCE), 7);
         List<Queued> entries = RowsTest.entries().toList();
         return Stream.concat(
-                RowsTest.sessions().map(each -> seed(SESSION, Rows.encode(each))),
+                RowsTest.sessions()
+                        .flatMap(
+                                each ->
+                                        Stream.of(
+                                                seed(SESSION, Rows.encode(each)),
+                                                seed(
+                                                        EVICTED,
+                                                        new EvictedRow(each, true, 1, 2, 3)
+                                                                .encode()))),
                 Stream.of(
+                        seed(
+                                BROADCAST,
+                                new BroadcastRow(
+                                                1,
+                                                MESSAGE,
+                                                QoS.AT_LEAST_ONCE,
+                                                true,
+                                                "c",
+                                                Set.of("a/#"))
+                                        .encode()),
+                        seed(EVICTED_TOTALS, new EvictedTotals(1, 2, 3, 4, 5, 6).encode()),
+                        seed(REFUSAL, new RefusalRow(1, 2, 3, true).encode()),
                         seed(
                                 RETAINED,
                                 Rows.encode(new RetainedRow(MESSAGE, QoS.AT_LEAST_ONCE, author))),
@@ -114,6 +138,10 @@ class RowsFuzzTest {
             case QUEUE -> sameBytes(row, ChunkRows::decodeState, ChunkRows::encode);
             case INBOUND -> same(row, Rows::decodeInbound, Rows::encode);
             case ORIGIN -> same(row, Rows::decodeOrigin, Rows::encode);
+            case BROADCAST -> same(row, BroadcastRow::decode, BroadcastRow::encode);
+            case EVICTED -> sameBytes(row, EvictedRow::decode, EvictedRow::encode);
+            case EVICTED_TOTALS -> same(row, EvictedTotals::decode, EvictedTotals::encode);
+            case REFUSAL -> same(row, RefusalRow::decode, RefusalRow::encode);
             default -> same(row, Rows::decodeTotals, Rows::encode);
         }
     }

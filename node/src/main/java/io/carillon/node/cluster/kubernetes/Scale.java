@@ -86,7 +86,13 @@ record Scale(int wanted, int existing) {
         if (!(scale.get(section) instanceof JsonObject fields)) {
             throw new IOException("the response has no " + section);
         }
-        return fields.has("replicas") ? fields.get("replicas").getAsInt() : 0;
+        // getAsInt would truncate, and a count that is too low decommissions nodes.
+        int count =
+                fields.has("replicas") ? Integer.parseInt(fields.get("replicas").getAsString()) : 0;
+        if (count < 0) {
+            throw new IOException(section + ".replicas is negative");
+        }
+        return count;
     }
 
     /** Scaling to zero stops the cluster: every node keeps its replicas. */
