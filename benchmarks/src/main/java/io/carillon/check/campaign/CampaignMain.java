@@ -107,6 +107,21 @@ public final class CampaignMain implements Callable<Integer> {
         roundOptions.addAll(List.of("--fleet", Integer.toString(devices)));
     }
 
+    @Option(names = "--sink", description = "as for a single run")
+    void setSink(boolean enabled) {
+        passOn("--sink", enabled);
+    }
+
+    @Option(names = "--presence", description = "as for a single run")
+    void setPresence(boolean enabled) {
+        passOn("--presence", enabled);
+    }
+
+    @Option(names = "--work-queue", description = "as for a single run")
+    void setWorkQueue(boolean enabled) {
+        passOn("--work-queue", enabled);
+    }
+
     @Option(names = "--settle", paramLabel = "SECONDS", description = "as for a single run")
     void setSettle(int seconds) {
         roundOptions.addAll(List.of("--settle", Integer.toString(seconds)));
@@ -115,6 +130,12 @@ public final class CampaignMain implements Callable<Integer> {
     @Option(names = "--carillon", paramLabel = "PROGRAM", description = "as for a single run")
     void setCarillon(String program) {
         roundOptions.addAll(List.of("--carillon", program));
+    }
+
+    private void passOn(String flag, boolean enabled) {
+        if (enabled) {
+            roundOptions.add(flag);
+        }
     }
 
     @Override
