@@ -104,7 +104,7 @@ public final class BenchMain implements Callable<Integer> {
     private static Report measure(Arguments arguments)
             throws UsageException, LoadException, TransportException, IOException {
         Settings settings = SettingsReader.read(arguments);
-        String name = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+        String name = runName(arguments);
         Transport transport = Transport.of(settings.transport());
         try (LoadLoops loops = new LoadLoops(settings.threads(), transport)) {
             Samples samples = new Samples();
@@ -115,5 +115,17 @@ public final class BenchMain implements Callable<Integer> {
                             .run(new Run(settings, loops, INTERRUPTION, samples, name));
             return report.samples(samples.all());
         }
+    }
+
+    private static String runName(Arguments arguments) throws UsageException {
+        if (!arguments.isGiven(Option.NAME)) {
+            return Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+        }
+        String name = arguments.value(Option.NAME);
+        if (!name.matches("[\\w-]{1,64}")) {
+            throw new UsageException(
+                    "--name takes up to 64 letters, digits, _ and -, not '" + name + "'");
+        }
+        return name;
     }
 }

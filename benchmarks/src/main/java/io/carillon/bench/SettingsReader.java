@@ -55,6 +55,7 @@ final class SettingsReader {
                 number(Option.RATE, arguments.command().needsRate() ? 1 : 0, RATE_MAX),
                 number(Option.MEMBERS, 1, CLIENTS_MAX),
                 number(Option.GROUPS, 1, CLIENTS_MAX),
+                arguments.isGiven(Option.PERSISTENT),
                 number(Option.FILTERS, 1, FILTERS_MAX),
                 connections(devices),
                 devices,

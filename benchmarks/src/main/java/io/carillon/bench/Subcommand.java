@@ -151,6 +151,7 @@ enum Subcommand {
             case SESSIONS, DISK -> this == OFFLINE;
             case DEVICES, RECONNECTS -> this == FLEET;
             case MEMBERS -> this == FLEET || this == SHARED || this == MIXED;
+            case PERSISTENT, NAME -> this == SHARED;
             case GROUPS -> this == SHARED || this == MIXED;
             case FILTERS -> this == WILDCARDS || this == MIXED;
             case CONNECTIONS -> this == FLEET || this == IDLE || this == WILDCARDS || this == MIXED;

@@ -51,6 +51,14 @@ final class ClusterBench {
                 loads.routes(three, "three nodes", filters);
             }
         }
+        if (parts.contains("work-queue")) {
+            WorkQueueCost cost = new WorkQueueCost(project, page, loads, quick ? 1 : 3);
+            cost.measure("one node", 1);
+            cost.measure("three nodes", 3);
+        }
+        if (parts.contains("delayed")) {
+            DelayedHeap.measure(project, page, quick ? 100_000 : 1_000_000);
+        }
         if (parts.contains("moments") || parts.contains("failover") || parts.contains("drain")) {
             measureThreeNodes(parts);
         }

@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         exitCodeOnExecutionException = 2)
 public final class ClusterBenchMain implements Callable<Integer> {
-    private static final String PARTS = "form,cross,durable,moments,failover,drain,routes";
+    private static final String PARTS =
+            "form,cross,durable,moments,failover,drain,routes,work-queue,delayed";
 
     /** The folder {@code benchmarks} of the project, told by the script that starts this. */
     private static final String FOLDER = "carillon.benchmarks";

@@ -95,6 +95,25 @@ final class Loads {
                 report.memoryBytes());
     }
 
+    /** A shared group at QoS 1; returns the nodes' CPU time per message in microseconds. */
+    double shared(Nodes nodes, String what, String where, String options)
+            throws InterruptedException {
+        List<String> words = words("shared --members 4 --payload 64 --qos 1 " + options);
+        words.addAll(
+                List.of("--seconds", Integer.toString(seconds), "--warmup", "2", "--steady", "30"));
+        RunReport report = run(nodes, words, false);
+        OptionalDouble cpu = report.number("brokerCpuMicrosPerMessage");
+        page.load(
+                what,
+                where,
+                report.number("deliveredPerSecond"),
+                cpu,
+                millis(report.number("latencyMicrosP50")),
+                millis(report.number("latencyMicrosP99")),
+                report.memoryBytes());
+        return cpu.orElseThrow();
+    }
+
     /** Filters that match nothing, and what each takes of all nodes' memory. */
     void routes(Nodes nodes, String where, int filters) throws InterruptedException {
         List<String> words = words("wildcards --pairs 1 --payload 64 --seconds 1 --warmup 0");

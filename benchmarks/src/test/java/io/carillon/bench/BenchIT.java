@@ -50,6 +50,7 @@ final class BenchIT {
         "single --pairs 20 --count 50 --qos 1, latencySamples, 1000",
         "shared --publishers 5 --members 4 --groups 2 --count 100, delivered, 1000",
         "shared --publishers 5 --groups 2 --count 100 --qos 1 --threads 2, delivered, 1000",
+        "shared --publishers 5 --count 200 --qos 1 --persistent --name n, delivered, 1000",
         "shared --publishers 5 --count 200 --qos 2 --rate 5000 --mqtt 5, delivered, 1000",
         "wildcards --pairs 5 --count 200 --filters 5000, filters, 5000",
         "wildcards --pairs 5 --count 200 --filters 5000 --mqtt 5, delivered, 1000",

@@ -1,7 +1,6 @@
 package io.carillon.bench.scenario;
 
 import io.carillon.bench.client.Client;
-import io.carillon.bench.client.IdleClient;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.client.Publisher;
 import io.carillon.bench.client.Subscriber;
@@ -54,7 +53,7 @@ public final class OfflineScenario implements Scenario {
         reportDrain(report, settings, drained);
         traffic.losses().report(report);
         traffic.disconnect();
-        endSessions(run, returning.size());
+        run.deleteSessions("s", returning.size());
         run.reportFaults(report);
         return report;
     }
@@ -104,14 +103,5 @@ public final class OfflineScenario implements Scenario {
     private static void leave(Run run, List<? extends Client> clients) throws LoadException {
         run.connect(clients);
         run.disconnect(clients);
-    }
-
-    /** Ends the sessions, so that the broker is as it was. */
-    private static void endSessions(Run run, int sessions) throws LoadException {
-        List<IdleClient> clients = new ArrayList<>();
-        for (int i = 0; i < sessions; i++) {
-            clients.add(new IdleClient(run.loops().loop(i), run.transientClient("s", i)));
-        }
-        leave(run, clients);
     }
 }

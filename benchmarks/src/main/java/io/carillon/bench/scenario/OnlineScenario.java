@@ -68,6 +68,9 @@ public final class OnlineScenario implements Scenario {
 
         report(report, traffic, measured, latency, lateness);
         traffic.disconnect();
+        if (run.settings().persistent()) {
+            run.deleteSessions("s", traffic.subscribers().size());
+        }
         run.reportFaults(report);
         return report;
     }

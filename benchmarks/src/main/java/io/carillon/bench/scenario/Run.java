@@ -2,6 +2,7 @@ package io.carillon.bench.scenario;
 
 import io.carillon.bench.client.Client;
 import io.carillon.bench.client.Identity;
+import io.carillon.bench.client.IdleClient;
 import io.carillon.bench.client.LoadException;
 import io.carillon.bench.client.LoadLoops;
 import io.carillon.bench.report.CounterSnapshot;
@@ -16,6 +17,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,6 +174,16 @@ public record Run(
     /** Ends the connections of those clients in good order. */
     void disconnect(List<? extends Client> clients) {
         onEach(clients, Client::disconnect);
+    }
+
+    /** Deletes the persistent sessions of a role, by a clean start of each. */
+    void deleteSessions(String role, int count) throws LoadException {
+        List<IdleClient> clients =
+                IntStream.range(0, count)
+                        .mapToObj(i -> new IdleClient(loops.loop(i), transientClient(role, i)))
+                        .toList();
+        connect(clients);
+        disconnect(clients);
     }
 
     /** Does something with each client on its loop's thread and waits until it is done. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param rate messages per second of all publishers together; 0 for as many as the windows let
  * @param members of each shared group
  * @param groups shared groups
+ * @param persistent whether their members have persistent sessions
  * @param filters that match nothing, of the wildcards scenario
  * @param connections of the idle scenario, or connected devices of the fleet
  * @param devices of the fleet, connected or offline
@@ -50,6 +51,7 @@ public record Settings(
         int rate,
         int members,
         int groups,
+        boolean persistent,
         int filters,
         int connections,
         int devices,

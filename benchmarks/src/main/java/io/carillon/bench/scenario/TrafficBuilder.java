@@ -130,7 +130,9 @@ final class TrafficBuilder {
         subscribers.add(
                 new Subscriber(
                         run.loops().loop(loop),
-                        run.transientClient("s", subscribers.size()),
+                        run.settings().persistent()
+                                ? run.durableClient("s", subscribers.size())
+                                : run.transientClient("s", subscribers.size()),
                         filter,
                         qos,
                         true,
