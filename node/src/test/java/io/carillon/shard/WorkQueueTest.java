@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.node.WorkQueueConfig.Strategy;
+import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Puback;
@@ -82,6 +83,33 @@ class WorkQueueTest {
         assertEquals(1, status().deadLetters());
         assertEquals(1, replay(node));
         assertEquals(List.of("t=0"), healthy.takeMessages());
+    }
+
+    @Test
+    void aWorkerGetsNothingBeforeItIsCommitted() {
+        TestClient worker = worker(node);
+        publish(1);
+        node.publish("t", "new", QoS.AT_LEAST_ONCE);
+        worker.send(new Puback(1));
+        for (int turn = 0; turn < 10; turn++) {
+            node.loops.forEach(ManualLoop::runTurn);
+        }
+        assertEquals(1, worker.channel.sent.size());
+        node.run();
+        assertEquals(2, worker.channel.sent.size());
+    }
+
+    @Test
+    void messagesFromMemoryAndFromDiskKeepTheirOrder() {
+        TestClient worker = worker(node);
+        List<String> payloads = List.of("a", "b".repeat(600_000), "c", "d".repeat(300_000), "e");
+        for (int round = 0; round < 2; round++) {
+            payloads.forEach(payload -> node.publish("t", payload, QoS.AT_LEAST_ONCE));
+            node.run();
+            assertEquals(payloads.stream().map("t="::concat).toList(), worker.takeMessages());
+        }
+        assertEquals(0, status().bytes());
+        assertEquals(List.of(), node.rows(Spaces.QUEUES));
     }
 
     @Test

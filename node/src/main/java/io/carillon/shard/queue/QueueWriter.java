@@ -1,13 +1,11 @@
 package io.carillon.shard.queue;
 
-import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.Queued;
-import io.carillon.record.Stamp;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.shard.api.Publication;
@@ -289,21 +287,7 @@ public final class QueueWriter {
          * that is no longer declared must not stop publishers.
          */
         private void addJob(DurableSubscriber queue) {
-            Message job =
-                    new Stamp(shard.now(), publication.publisherId(), null)
-                            .onExpiring(publication.message());
-            DurableSession session = queue.session();
-            Queued queued =
-                    session.outbox().isFullFor(job.bytes())
-                            ? null
-                            : session.outbox()
-                                    .offer(
-                                            job,
-                                            QoS.AT_LEAST_ONCE,
-                                            false,
-                                            Publish.NO_IDENTIFIERS,
-                                            null,
-                                            new ClientEffects(shard, queue.client()));
+            Queued queued = JobWriter.offer(shard, queue, publication);
             if (queued == null) {
                 shard.metrics().queueFull.increment();
                 drop(queue.client(), publication, publication.qos(), DropRecord.Reason.QUEUE_FULL);
@@ -313,8 +297,7 @@ public final class QueueWriter {
                     outcome = ReasonCode.QUOTA_EXCEEDED;
                 }
             } else {
-                shard.queues().addCopy(session.row().session(), queued);
-                placed.add(new Placed(queue.client(), session, queued.seq()));
+                placed.add(new Placed(queue.client(), queue.session(), queued.seq()));
             }
         }
 

@@ -43,7 +43,7 @@ public final class SendScheduler {
             if (sink != null) {
                 sink.wake();
             } else if (client.subscriber != null && client.subscriber.dispatcher != null) {
-                client.subscriber.dispatcher.run();
+                client.subscriber.dispatcher.wake();
             }
         }
     }

@@ -21,7 +21,7 @@ public final class DurableSubscriber implements Subscriber {
     private boolean evicted;
 
     /** Runs when a work queue has new messages. On its shard's loop. */
-    public @Nullable Runnable dispatcher;
+    public @Nullable JobDispatcher dispatcher;
 
     /** The number of its next broadcast, or -1 until that is read. On its shard's loop. */
     public long nextBroadcast = -1;

@@ -20,6 +20,7 @@ final class JobStore {
     private final ShardContext shard;
     private final DurableSubscriber queue;
     private final DurableSubscriber letters;
+    private final QueueTail tail = new QueueTail();
     private long readSeq;
 
     JobStore(ShardContext shard, DurableSubscriber queue, DurableSubscriber letters) {
@@ -41,9 +42,17 @@ final class JobStore {
         return outbox(letters).size().messages();
     }
 
+    void queued(Queued entry) {
+        tail.add(entry);
+    }
+
     /** The next committed messages; empty if there are none. */
     List<Queued> readNext() {
-        List<Queued> page = outbox(queue).peek(readSeq, PAGE_ENTRIES, PAGE_BYTES);
+        long committedSeq = outbox(queue).oldestSeq() + outbox(queue).readable();
+        List<Queued> page = tail.poll(readSeq, Math.min(committedSeq, readSeq + PAGE_ENTRIES));
+        if (page.isEmpty()) {
+            page = outbox(queue).peek(readSeq, PAGE_ENTRIES, PAGE_BYTES);
+        }
         if (page.isEmpty()) { // or its first chunks hold only messages that were read before
             page = outbox(queue).peek(readSeq, 1, Long.MAX_VALUE);
         }

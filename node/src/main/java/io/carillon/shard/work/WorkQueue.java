@@ -10,6 +10,7 @@ import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
+import io.carillon.shard.state.JobDispatcher;
 import io.carillon.shard.state.ShardContext;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Dispatches one queue to its workers. A message stays stored until a worker acknowledges it, so
  * nothing here needs to survive a failover.
  */
-final class WorkQueue {
+final class WorkQueue implements JobDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.shard");
 
     /** How far a sticky strategy looks past the messages of busy workers. */
@@ -133,8 +134,14 @@ final class WorkQueue {
         }
     }
 
+    @Override
+    public void queued(Queued entry) {
+        store.queued(entry);
+    }
+
     /** Dispatches after the tasks that are already queued. */
-    void wake() {
+    @Override
+    public void wake() {
         if (!scheduled) {
             scheduled = true;
             shard.later(this::dispatch);

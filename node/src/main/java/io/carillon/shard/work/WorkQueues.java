@@ -91,7 +91,7 @@ public final class WorkQueues {
         }
         subscribe(stored, new Subscription(TopicFilter.of(spec.config().filter()), OPTIONS, 0));
         WorkQueue queue = new WorkQueue(shard, spec.config(), new JobStore(shard, stored, letters));
-        stored.dispatcher = queue::wake;
+        stored.dispatcher = queue;
         return queue;
     }
 

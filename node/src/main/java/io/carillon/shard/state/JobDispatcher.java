@@ -1,0 +1,12 @@
+package io.carillon.shard.state;
+
+import io.carillon.record.Queued;
+
+/** Reads the session of a work queue, in place of a client. */
+public interface JobDispatcher {
+    /** An entry was added, and is not committed yet. */
+    void queued(Queued entry);
+
+    /** Entries were committed. */
+    void wake();
+}
