@@ -122,6 +122,9 @@ public final class Rows {
             flags = (int) expirySeconds;
             expirySeconds = row.getNumber(0, MessageFields.SECONDS_MAX);
         }
+        if (expirySeconds != 0 && (flags & (DURABLE | OPENED)) == 0 && groups.isEmpty()) {
+            throw RowFormat.damaged(); // once rewritten, it would be read as the layout above
+        }
         long attachment = row.getNumber();
         long caller = row.getNumber();
         long detachedAtMillis = row.getNumber(0, Long.MAX_VALUE);
@@ -174,7 +177,7 @@ public final class Rows {
         List<SelectedMember> picks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             String filter = row.getText();
-            long shardOrStart = row.getNumber();
+            long shardOrStart = row.getNumber(Long.MIN_VALUE, Integer.MAX_VALUE);
             picks.add(
                     shardOrStart < 0
                             ? new SelectedMember.OnNode(filter, shardOrStart)

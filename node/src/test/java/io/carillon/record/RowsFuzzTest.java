@@ -132,14 +132,14 @@ class RowsFuzzTest {
             case RETAINED -> same(row, Rows::decodeRetained, Rows::encode);
             case SUBSCRIPTION ->
                     same(row, bytes -> Rows.decodeSubscription(FILTER, bytes), Rows::encode);
-            case SESSION -> session(row);
+            case SESSION -> same(row, bytes -> Rows.decodeSession(7, bytes), Rows::encode);
             case CHUNK -> sameBytes(row, RowsFuzzTest::chunk, ChunkRows::encode);
             case BLOCK -> block(row);
             case QUEUE -> sameBytes(row, ChunkRows::decodeState, ChunkRows::encode);
             case INBOUND -> same(row, Rows::decodeInbound, Rows::encode);
             case ORIGIN -> same(row, Rows::decodeOrigin, Rows::encode);
             case BROADCAST -> same(row, BroadcastRow::decode, BroadcastRow::encode);
-            case EVICTED -> sameBytes(row, EvictedRow::decode, EvictedRow::encode);
+            case EVICTED -> same(row, EvictedRow::decode, EvictedRow::encode);
             case EVICTED_TOTALS -> same(row, EvictedTotals::decode, EvictedTotals::encode);
             case REFUSAL -> same(row, RefusalRow::decode, RefusalRow::encode);
             default -> same(row, Rows::decodeTotals, Rows::encode);
@@ -170,14 +170,6 @@ class RowsFuzzTest {
         } catch (StorageException e) {
             assertNotNull(e.getMessage());
             return null;
-        }
-    }
-
-    private static void session(byte[] row) {
-        SessionRow read = readable(row, bytes -> Rows.decodeSession(7, bytes));
-        // Only durable sessions expire: others with an expiry are those of earlier builds.
-        if (read != null && (read.durable() || read.expirySeconds() == 0)) {
-            assertEquals(read, Rows.decodeSession(7, Rows.encode(read)));
         }
     }
 
