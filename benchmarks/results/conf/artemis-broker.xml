@@ -7,7 +7,7 @@
     <!-- What "artemis create" would measure: about the time of one sync. -->
     <journal-buffer-timeout>200000</journal-buffer-timeout>
     <acceptors>
-      <acceptor name="mqtt">tcp://127.0.0.1:35935?protocols=MQTT</acceptor>
+      <acceptor name="mqtt">tcp://127.0.0.1:24262?protocols=MQTT</acceptor>
     </acceptors>
   </core>
 </configuration>

@@ -4,10 +4,10 @@ node:
 listeners:
   tcp:
     type: mqtt
-    bind: 127.0.0.1:46413
+    bind: 127.0.0.1:24248
   tls:
     type: mqtts
-    bind: 127.0.0.1:42695
+    bind: 127.0.0.1:24249
     tls:
       certificate: server.pem
       privateKey: server.key
@@ -17,6 +17,7 @@ admin:
   bind: 127.0.0.1:0
 mqtt:
   receiveMax: 65535
+  maxInflight: 1024
   outbound:
     maxBytes: 64MiB
   queue:

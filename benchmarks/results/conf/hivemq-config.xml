@@ -2,11 +2,11 @@
 <hivemq>
   <listeners>
     <tcp-listener>
-      <port>45039</port>
+      <port>24266</port>
       <bind-address>127.0.0.1</bind-address>
     </tcp-listener>
     <tls-tcp-listener>
-      <port>41373</port>
+      <port>24267</port>
       <bind-address>127.0.0.1</bind-address>
       <tls>
         <keystore>
