@@ -97,7 +97,7 @@ public final class DelayedMessages {
             nextWarningMillis = shard.now() + WARNING_INTERVAL_MILLIS;
             LOG.warn(
                     "rejecting delayed messages of {}: delayed.maxMessagesPerUser, maxBytesPerUser or maxBytes is reached; raise it, or cancel messages with carillonctl delayed cancel",
-                    user.isEmpty() ? "anonymous clients" : "user " + user);
+                    user.isEmpty() ? "publishers without a user" : "user " + user);
         }
     }
 
