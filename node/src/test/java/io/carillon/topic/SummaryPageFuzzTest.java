@@ -1,27 +1,54 @@
 package io.carillon.topic;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.carillon.mqtt.packet.InvalidTopic;
-import io.carillon.mqtt.packet.Topic;
-import java.nio.charset.StandardCharsets;
+import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.testing.Cost;
+import io.carillon.topic.SummaryPage.Fingerprint;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
 
-class SummaryPageFuzzTest {
-    /** A peer's page is rejected whole, or matches without an error and can be withdrawn. */
+/** A page of the route summary is rejected, or survives a round trip. */
+final class SummaryPageFuzzTest {
+    static Stream<byte[]> pages() {
+        List<Fingerprint> filters =
+                Stream.of("a/+/c", "a/#", "b")
+                        .map(each -> Fingerprint.of(TopicFilter.of(each)))
+                        .toList();
+        return SummaryPage.split(new TreeMap<>(Map.of(1L, filters, 7L, filters))).values().stream()
+                .map(page -> page.getBytes(ISO_8859_1));
+    }
+
+    @MethodSource("pages")
     @FuzzTest
-    void anyPage(byte[] bytes) {
-        TopicTrie trie = new TopicTrie();
-        String page = new String(bytes, StandardCharsets.ISO_8859_1);
+    void anyPage(byte[] data) {
+        Cost.check(data.length, () -> check(new String(data, ISO_8859_1)));
+    }
+
+    private static void check(String page) {
+        NavigableMap<Long, List<Fingerprint>> sessions;
         try {
-            trie.summarize(0, page, RouteSummary.Origin.PEER, true);
-            assertTrue(trie.match(Topic.of("dev/7/cmd")).targetCount() <= 1);
-            trie.summarize(0, page, RouteSummary.Origin.PEER, false);
+            sessions = SummaryPage.decode(page);
         } catch (InvalidTopic _) {
-            assertEquals(List.of(), trie.summary().shapes());
+            return;
         }
-        assertEquals(0, trie.routeBytes());
+        sessions.values().removeIf(List::isEmpty);
+        if (!sessions.isEmpty()) {
+            assertEquals(
+                    sessions.firstEntry().getValue(),
+                    SummaryPage.decode(page, sessions.firstKey()));
+        }
+        Map<Long, List<Fingerprint>> again = new TreeMap<>();
+        SummaryPage.split(sessions)
+                .values()
+                .forEach(each -> again.putAll(SummaryPage.decode(each)));
+        assertEquals(sessions, again);
     }
 }

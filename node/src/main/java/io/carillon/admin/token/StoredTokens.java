@@ -85,7 +85,11 @@ public final class StoredTokens implements ApiTokens {
     static StoredToken decode(MetadataRow row) {
         try {
             StoredToken stored = StoredToken.parseFrom(row.value());
-            return stored.getFormat() == FORMAT ? stored : unreadable(row);
+            boolean valid =
+                    stored.getFormat() == FORMAT
+                            && Timestamps.isValid(stored.getToken().getExpires())
+                            && Timestamps.isValid(stored.getToken().getCreated());
+            return valid ? stored : unreadable(row);
         } catch (InvalidProtocolBufferException _) {
             return unreadable(row);
         }

@@ -45,9 +45,7 @@ public final class SinkStates {
             return unpack(id.group(1), index, owner);
         }
         byte[] row = ROWS.get(shard.store(), shard.number(), clientId);
-        return row == null || row.length < ROW_BYTES || row[0] != FORMAT
-                ? null
-                : decode(id.group(1), index, ByteBuffer.wrap(row).position(1));
+        return row == null ? null : decode(id.group(1), index, row);
     }
 
     /** True for a migrated queue whose row is corrupt or of an unknown format. */
@@ -70,7 +68,7 @@ public final class SinkStates {
         }
     }
 
-    private static byte[] encode(SinkSession sink) {
+    static byte[] encode(SinkSession sink) {
         return ByteBuffer.allocate(ROW_BYTES)
                 .put(FORMAT)
                 .putInt(sink.parallel())
@@ -82,11 +80,20 @@ public final class SinkStates {
                 .array();
     }
 
-    private static SinkSession decode(String sink, int index, ByteBuffer row) {
+    /** Null if the row is corrupt or of an unknown format. */
+    static @Nullable SinkSession decode(String sink, int index, byte[] bytes) {
+        ByteBuffer row = ByteBuffer.wrap(bytes);
+        if (bytes.length < ROW_BYTES || row.get() != FORMAT) {
+            return null;
+        }
+        int parallel = row.getInt();
+        if (parallel <= index) {
+            return null;
+        }
         return new SinkSession(
                 sink,
                 index,
-                row.getInt(),
+                parallel,
                 HexFormat.of().toHexDigits(row.getLong()),
                 row.get() == 1,
                 row.get() == 1,

@@ -1,0 +1,48 @@
+package io.carillon.admin.token;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.JsonFormat;
+import io.carillon.api.between.StoredToken;
+import io.carillon.api.v1.ApiToken;
+import io.carillon.metadata.MetadataRow;
+import io.carillon.testing.Cost;
+import java.time.InstantSource;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Any row is a token that can be checked and listed, or one that matches no secret. */
+final class TokenRowFuzzTest {
+    static Stream<byte[]> rows() {
+        return Stream.of(1_900_000_000L, Long.MAX_VALUE).map(TokenRowFuzzTest::expiringAt);
+    }
+
+    private static byte[] expiringAt(long seconds) {
+        ApiToken.Builder token =
+                ApiToken.newBuilder()
+                        .setName("ci")
+                        .setRole("read")
+                        .setExpires(Timestamp.newBuilder().setSeconds(seconds));
+        return StoredToken.newBuilder()
+                .setFormat(StoredTokens.FORMAT)
+                .setSha256("ab")
+                .setToken(token)
+                .build()
+                .toByteArray();
+    }
+
+    @MethodSource("rows")
+    @FuzzTest
+    void anyRow(byte[] data) {
+        Cost.check(data.length, () -> check(StoredTokens.decode(new MetadataRow("ci", data, 1))));
+    }
+
+    private static void check(StoredToken stored) {
+        assertTrue(stored.getFormat() == StoredTokens.FORMAT || stored.getSha256().isEmpty());
+        assertDoesNotThrow(() -> StoredTokens.isExpired(stored.getToken(), InstantSource.system()));
+        assertDoesNotThrow(() -> JsonFormat.printer().print(stored.getToken()));
+    }
+}
