@@ -38,6 +38,7 @@ const PAGES = [
   { path: 'topics', title: 'Topics', open: topics },
   { path: 'delayed', title: 'Delayed messages', open: delayed, below: 'topics' },
   { path: 'work-queues', title: 'Work queues', open: workQueues, below: 'topics' },
+  { path: 'work-queue', title: 'Work queue', open: (view) => connector(view, 'WorkQueue'), below: 'topics' },
   { path: 'explain', title: 'Explain', open: explain },
   { path: 'trace', title: 'Trace', open: trace, needs: 'DiagnosisService/Trace' },
   { path: 'sinks', title: 'Sinks and bridges', open: sinks },

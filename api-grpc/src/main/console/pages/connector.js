@@ -1,4 +1,4 @@
-// Creates, edits and deletes a sink or bridge.
+// Creates, edits and deletes a sink, bridge or work queue.
 /** @import { Connector, ConnectorKey } from 'carillon' */
 /** @import { View } from '../view.js' */
 
@@ -10,11 +10,18 @@ import { heading, row } from '../parts/layout.js';
 import { readSettings, settingAt, settingField } from '../parts/settings.js';
 import { html } from '../toolkit.js';
 
-/** @typedef {'Sink' | 'Bridge'} Kind */
+/** @typedef {'Sink' | 'Bridge' | 'WorkQueue'} Kind */
 
+const KINDS = /** @type {const} */ ({
+  Sink: { title: 'Sink', keys: 'sinkKeys', list: '#/sinks' },
+  Bridge: { title: 'Bridge', keys: 'bridgeKeys', list: '#/sinks' },
+  WorkQueue: { title: 'Work queue', keys: 'workQueueKeys', list: '#/work-queues' },
+});
 const TARGETS = { PostgreSQL: 'postgres', Kafka: 'kafka', HTTP: 'http' };
 /** Always shown; other keys are under "Advanced" unless they are set. */
 const BASIC = [
+  'filter',
+  'strategy',
   'remotes',
   'topics',
   'postgres.url',
@@ -33,12 +40,12 @@ const BASIC = [
  */
 export function connector(view, kind) {
   const id = view.param('name');
-  view.show(() => heading(kind));
+  view.show(() => heading(KINDS[kind].title));
   // Loaded once: saving must compare with the revision that the form shows.
   view.act(async () => {
-    const { sinkKeys, bridgeKeys } = await call('ConnectorService/ListConnectorKeys');
+    const keys = await call('ConnectorService/ListConnectorKeys');
     const stored = id ? await call(`ConnectorService/Get${kind}`, { name: id }) : undefined;
-    view.show(editor(view, kind, kind === 'Sink' ? sinkKeys : bridgeKeys, stored));
+    view.show(editor(view, kind, keys[KINDS[kind].keys], stored));
   });
 }
 
@@ -49,6 +56,7 @@ export function connector(view, kind) {
  * @param {Connector | undefined} stored
  */
 function editor(view, kind, keys, stored) {
+  const { title, list } = KINDS[kind];
   const editable = may(`ConnectorService/Put${kind}`) && !stored?.readOnly;
   const isSet = (path = '') => settingAt(stored?.config, path) !== undefined;
   let target = Object.values(TARGETS).find(isSet) ?? 'postgres';
@@ -71,10 +79,7 @@ function editor(view, kind, keys, stored) {
         ...draft(),
         ifRevision: stored?.revision ?? '0',
       });
-      view.leave(
-        '#/sinks',
-        `${kind} saved.${pendingNodes.length ? ` Not yet applied on ${pendingNodes.join(', ')}.` : ''}`,
-      );
+      view.leave(list, `${title} saved.${pendingNodes.length ? ` Not yet applied on ${pendingNodes.join(', ')}.` : ''}`);
     });
   }
   const remove = () =>
@@ -88,7 +93,7 @@ function editor(view, kind, keys, stored) {
           ifRevision: stored?.revision,
           force: !!get('force'),
         });
-        view.leave('#/sinks', `${kind} deleted.`);
+        view.leave(list, `${title} deleted.`);
       },
     );
   function retarget() {
@@ -102,12 +107,14 @@ function editor(view, kind, keys, stored) {
       : settingField(key, stored?.config);
   const buttons = row(
     html`<button class="primary">Save</button>`,
-    view.button('Test', `ConnectorService/Check${kind}`, async () => testConnector(kind, draft())),
+    kind === 'WorkQueue'
+      ? ''
+      : view.button('Test', `ConnectorService/Check${kind}`, async () => testConnector(kind, draft())),
     stored && view.button('Delete', `ConnectorService/Delete${kind}`, remove),
-    html`<a href="#/sinks">Cancel</a>`,
+    html`<a href=${list}>Cancel</a>`,
   );
 
-  return () => html`<h1>${stored ? html`${kind} ${name(stored.name)}` : `Add ${kind.toLowerCase()}`}</h1>
+  return () => html`<h1>${stored ? html`${title} ${name(stored.name)}` : `Add ${title.toLowerCase()}`}</h1>
     ${stored?.readOnly ? html`<p class="notice warn">Read-only: it is defined in the node’s configuration.</p>` : ''}
     <section>
       <form @submit=${save}>
@@ -125,7 +132,7 @@ function editor(view, kind, keys, stored) {
 }
 
 /**
- * @param {Kind} kind
+ * @param {'Sink' | 'Bridge'} kind
  * @param {{ name: string, config?: object }} definition the stored one if it has no config
  */
 export async function testConnector(kind, definition) {

@@ -3,7 +3,7 @@
 
 import { call, may } from '../api.js';
 import { address, badge, count, duration, name } from '../parts/format.js';
-import { missing, table } from '../parts/layout.js';
+import { heading, missing, table } from '../parts/layout.js';
 import { html } from '../toolkit.js';
 
 const REPLAY = 'WorkQueueService/ReplayWorkQueue';
@@ -14,6 +14,7 @@ export function workQueues(view) {
   let found;
   /** @type {Record<string, (queue: WorkQueue) => unknown>} */
   const columns = {
+    Name: (each) => html`<a href=${address('work-queue', { name: each.name })}>${name(each.name)}</a>`,
     Filter: (each) => name(each.filter),
     Strategy: (each) => each.strategy,
     Node: (each) => each.node || badge('bad', 'unavailable'),
@@ -24,11 +25,14 @@ export function workQueues(view) {
       html`<a href=${address('client', { id: each.deadLetterClientId })}>${count(each.deadLetters)}</a>`,
     ...(may(REPLAY) && { Actions: (each) => view.button('Replay', REPLAY, () => replay(each)) }),
   };
+  const add = may('ConnectorService/PutWorkQueue')
+    ? html`<a class="button" href="#/work-queue">Add work queue</a>`
+    : '';
   view.show(
-    () => html`<h1>Work queues</h1>
+    () => html`${heading('Work queues', add)}
       <section>
         ${missing(found)}
-        ${table('Work queues', found?.queues, columns, 'No work queues. Declare them under workQueues in the configuration.')}
+        ${table('Work queues', found?.queues, columns, 'No work queues. A work queue keeps each message until a worker acknowledges it.')}
       </section>`,
   );
   view.poll(3000, async () => {

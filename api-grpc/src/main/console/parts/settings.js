@@ -1,4 +1,4 @@
-// Form fields for the settings of a sink or bridge, generated from the broker's list of keys.
+// Form fields for the settings of a sink, bridge or work queue, generated from the broker's list of keys.
 /** @import { ConnectorKey } from 'carillon' */
 /** @import { Values } from './forms.js' */
 import { html } from '../toolkit.js';

@@ -131,6 +131,24 @@ export function managementTests(plant, open) {
     await sees(tab, 'no session');
   });
 
+  test('a work queue is created, edited and deleted', async () => {
+    const tab = await open('work-queues');
+    await follow(tab, 'Add work queue');
+    await fill(tab, { Name: 'thumbs', filter: 'a/#/b' });
+    await press(tab, 'Save');
+    await sees(tab.getByRole('alert'), 'a/#/b');
+    await fill(tab, { filter: 'photos/#' });
+    await press(tab, 'Save');
+    await follow(tab, 'thumbs');
+    await fill(tab, { strategy: ['sticky-topic'] });
+    await press(tab, 'Save');
+    await sees(rowOf(tab, '$share/thumbs/photos/#'), 'sticky-topic');
+    await follow(tab, 'thumbs');
+    await press(tab, 'Delete');
+    await confirm(tab, 'Delete');
+    await sees(tab, 'Work queue deleted.');
+  });
+
   test('a sink is edited without losing its secret; a bridge is created, paused and deleted', async () => {
     const tab = await open('sink');
     await fill(tab, {

@@ -83,6 +83,7 @@ function managementRequests(plant) {
   return {
     ...connector('Sink', 'sinks', sinkOf(plant)),
     ...connector('Bridge', 'bridges', bridgeOf(plant)),
+    ...connector('WorkQueue', 'work_queues', { filter: 'unused' }),
     post_tokens: { name: 'rest', role: 'read' },
     put_tokens_name: { name: 'rest', role: 'operate' },
     delete_tokens_name: { name: 'rest' },
@@ -124,6 +125,7 @@ export async function checkDocument(plant) {
   await plant.call('GroupService/PutGroup', { name: 'kept' });
   await plant.call('ConnectorService/PutSink', { name: 'kept', config: sinkOf(plant) });
   await plant.call('ConnectorService/PutBridge', { name: 'kept', config: bridgeOf(plant) });
+  await plant.call('ConnectorService/PutWorkQueue', { name: 'kept', config: { filter: 'unused' } });
 
   for (const operation of ['delete_delayed_id', 'DelayedService_CancelDelayed']) {
     await plant.call('MessageService/Publish', { topic: '$delayed/3600/api/later', qos: 1 });

@@ -72,7 +72,7 @@ public record CarillonConfig(
         Optional<StatefulSetConfig> statefulSet,
         Optional<PeerTlsConfig> clusterTls,
         List<ClientClassConfig> classes,
-        List<WorkQueueConfig> workQueues,
+        Map<String, WorkQueueConfig> workQueues,
         Map<String, BridgeConfig> bridges,
         Map<String, SinkConfig> sinks,
         AdminConfig admin,
@@ -200,7 +200,7 @@ public record CarillonConfig(
                 (name, each) -> texts.put("sinks." + name + ".topics", each.topics().toString()));
         texts.put(
                 "workQueues",
-                workQueues.stream()
+                workQueues.values().stream()
                         .map(each -> each.name() + " " + each.filter())
                         .sorted()
                         .toList()

@@ -2,6 +2,7 @@ package io.carillon.connector;
 
 import io.carillon.config.bridge.BridgeConfig;
 import io.carillon.config.bridge.BridgeKeys;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.schema.Items;
 import io.carillon.config.schema.Key;
 import io.carillon.config.schema.KeyTable;
@@ -21,36 +22,46 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
 /**
- * Sinks or bridges: their part of the configuration schema, and their table.
+ * Sinks, bridges or work queues: their part of the configuration schema, and their table.
  *
  * @param parser builds all of this kind from validated values
  * @param restrictions what the API may not define although a file may
  */
 public record ConnectorKind<C>(
         String noun,
+        String section,
         KeyTable keys,
         BiFunction<Values, Problems, Map<String, C>> parser,
         BiConsumer<C, Problems> restrictions) {
     public static final ConnectorKind<SinkConfig> SINK =
             new ConnectorKind<>(
                     "sink",
+                    SinkKeys.SECTION.name(),
                     new KeyTable(List.of(SinkKeys.SECTION)),
                     SinkKeys::from,
                     DriverOptions::check);
     public static final ConnectorKind<BridgeConfig> BRIDGE =
             new ConnectorKind<>(
                     "bridge",
+                    BridgeKeys.SECTION.name(),
                     new KeyTable(List.of(BridgeKeys.SECTION)),
                     BridgeKeys::from,
                     (_, _) -> {});
+    public static final ConnectorKind<WorkQueueConfig> WORK_QUEUE =
+            new ConnectorKind<>(
+                    "work queue",
+                    WorkQueueConfig.SECTION.name(),
+                    new KeyTable(List.of(WorkQueueConfig.SECTION)),
+                    WorkQueueConfig::from,
+                    (_, _) -> {});
 
     public MetadataTable table() {
-        return MetadataTable.global(noun + "s");
+        return MetadataTable.global(section);
     }
 
     /** The start of a connector's keys in the configuration. */
     public String prefix(String name) {
-        return noun + "s." + name + ".";
+        return section + "." + name + ".";
     }
 
     /** The key of a path such as {@code postgres.url}. */

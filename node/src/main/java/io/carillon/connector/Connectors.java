@@ -2,15 +2,19 @@ package io.carillon.connector;
 
 import io.carillon.config.EffectiveConfig;
 import io.carillon.config.bridge.BridgeConfig;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.MetadataStore;
 import io.carillon.metadata.MetadataTable;
 
-/** All definitions of sinks and bridges. */
+/** All definitions of sinks, bridges and work queues. */
 @AnyThread
 public record Connectors(
-        Definitions<SinkConfig> sinks, Definitions<BridgeConfig> bridges, MetadataStore store) {
+        Definitions<SinkConfig> sinks,
+        Definitions<BridgeConfig> bridges,
+        Definitions<WorkQueueConfig> workQueues,
+        MetadataStore store) {
     /** Has a row for each paused bridge. */
     public static final MetadataTable PAUSED_BRIDGES = MetadataTable.global("paused-bridges");
 
@@ -19,6 +23,8 @@ public record Connectors(
                 new Definitions<>(ConnectorKind.SINK, node.config().sinks(), node.values(), store),
                 new Definitions<>(
                         ConnectorKind.BRIDGE, node.config().bridges(), node.values(), store),
+                new Definitions<>(
+                        ConnectorKind.WORK_QUEUE, node.config().workQueues(), node.values(), store),
                 store);
     }
 
@@ -26,7 +32,7 @@ public record Connectors(
         return store.local(PAUSED_BRIDGES).containsKey(bridge);
     }
 
-    /** The listener runs after each change of a definition and must not block. */
+    /** The listener runs after each change of a sink or bridge and must not block. */
     public void listen(Runnable listener) {
         sinks.listen(listener);
         bridges.listen(listener);

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A sink or bridge.
+ * A sink, bridge or work queue.
  *
  * @param settings the given values by their paths below the name, including secrets
  * @param revision of its row; 0 if the node's configuration defines it, -1 if it is only proposed

@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sinks or bridges in effect on this node. Its configuration overrides the store. */
+/** The definitions of one kind in effect on this node. Its configuration overrides the store. */
 @AnyThread
 public final class Definitions<C> {
     private static final Logger LOG = LoggerFactory.getLogger("io.carillon.node");

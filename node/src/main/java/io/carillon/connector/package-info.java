@@ -1,4 +1,6 @@
-/** The definitions of sinks and bridges, from the configuration and the metadata store. */
+/**
+ * The definitions of sinks, bridges and work queues, from the configuration and the metadata store.
+ */
 @NullMarked
 package io.carillon.connector;
 

@@ -11,6 +11,8 @@ import io.carillon.net.connection.ClientConnection;
 import io.carillon.net.connection.ClientFeatures;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.ListenerInfo;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Makes the connections of all listeners and knows those that are open. */
@@ -90,6 +92,15 @@ public final class ConnectionFactory {
      */
     public void messagesMissed() {
         open.forEachClient(ConnectedStage::messagesMissed);
+    }
+
+    /**
+     * Turns the connected members of a newly declared group into its workers. They first stay
+     * members for a moment, so that the group misses nothing while its queue opens.
+     */
+    public void workQueuesChanged() {
+        CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Thread::startVirtualThread)
+                .execute(() -> open.forEachClient(ConnectedStage::followWorkQueues));
     }
 
     /**

@@ -16,6 +16,7 @@ import io.carillon.admin.client.ClientHandlers;
 import io.carillon.admin.client.ServerSubscriptions;
 import io.carillon.admin.connector.ConnectorService;
 import io.carillon.admin.connector.ConnectorSteps;
+import io.carillon.admin.connector.WorkQueueSteps;
 import io.carillon.admin.explain.Explainer;
 import io.carillon.admin.explain.Routes;
 import io.carillon.admin.importer.ImportAnswers;
@@ -286,7 +287,12 @@ record AdminApi(
                 .register(handlers);
 
         new BridgeAnswers(name(), bridges, core.connectors()).register(handlers);
-        new ConnectorSteps(core.connectors(), sinks, bridges, new SinkQueues(shards))
+        new ConnectorSteps(
+                        core.connectors(),
+                        sinks,
+                        bridges,
+                        new SinkQueues(shards),
+                        new WorkQueueSteps(core.connectors().workQueues(), shards))
                 .register(handlers);
         new SinkAnswers(
                         name(),

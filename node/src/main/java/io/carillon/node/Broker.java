@@ -312,6 +312,7 @@ public final class Broker implements AutoCloseable {
         parts.add("bridges", bridges.start());
         core.bans().listen(ban -> expel(ban, connections.admin()));
         core.access().stored().onRevocation(connections::review);
+        core.connectors().workQueues().listen(connections::workQueuesChanged);
         if (config.get(ClusterKeys.ENABLED)) {
             core.access().stored().failFastWhile(core.readiness()::reasons);
         }

@@ -165,7 +165,7 @@ record Core(
                                         metadata.features(),
                                         deployment.reattachMillis(),
                                         connectorLimits.queues())
-                                .with(Features.shards(config, metadata.features())),
+                                .with(Features.shards(config, connectors)),
                         shardMetrics);
         all.set(shards);
         List<? extends DeliveryLoop> eventLoopDeliveries =

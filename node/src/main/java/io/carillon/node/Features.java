@@ -10,10 +10,15 @@ import io.carillon.config.node.AutoSubscribeKeys;
 import io.carillon.config.node.DelayedKeys;
 import io.carillon.config.node.MqttKeys;
 import io.carillon.config.node.SysKeys;
+import io.carillon.config.node.WorkQueueConfig;
+import io.carillon.connector.Connectors;
+import io.carillon.connector.Definition;
+import io.carillon.connector.Definitions;
 import io.carillon.metadata.FeatureLevel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientFeatures;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.SharedSettings;
@@ -33,7 +38,8 @@ final class Features {
                 shards);
     }
 
-    static ShardFeatures shards(CarillonConfig config, FeatureLevel level) {
+    static ShardFeatures shards(CarillonConfig config, Connectors connectors) {
+        FeatureLevel level = connectors.store().features();
         boolean presence = config.get(SysKeys.PRESENCE);
         return new ShardFeatures(
                 new DelaySettings(
@@ -48,16 +54,36 @@ final class Features {
                 new SharedSettings(
                         config.get(MqttKeys.SHARED_MAX_BACKLOG),
                         config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)),
-                config.workQueues().stream()
-                        .map(
-                                each ->
-                                        WorkQueueSpec.of(
-                                                each,
-                                                id ->
-                                                        Shards.number(
-                                                                id,
-                                                                config.get(ClusterKeys.SHARDS))))
-                        .toList());
+                workQueues(connectors, config.get(ClusterKeys.SHARDS)));
+    }
+
+    private static DeclaredQueues workQueues(Connectors connectors, int shards) {
+        Definitions<WorkQueueConfig> definitions = connectors.workQueues();
+        DeclaredQueues declared =
+                new DeclaredQueues(
+                        spec -> {
+                            Definition<WorkQueueConfig> now = definitions.all().get(spec.name());
+                            return now != null
+                                    && now.config().equals(spec.config())
+                                    && definitions.isCurrent(now);
+                        },
+                        connectors.store()::isCurrent);
+        Runnable update =
+                () -> {
+                    synchronized (declared) {
+                        declared.replace(
+                                definitions.configs().stream()
+                                        .map(
+                                                each ->
+                                                        WorkQueueSpec.of(
+                                                                each,
+                                                                id -> Shards.number(id, shards)))
+                                        .toList());
+                    }
+                };
+        definitions.listen(update);
+        update.run();
+        return declared;
     }
 
     /** Extends the ACL to the topics of the enabled features. */

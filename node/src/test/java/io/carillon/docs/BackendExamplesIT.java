@@ -95,7 +95,7 @@ final class BackendExamplesIT {
         settings.addAll(Manual.settings(DELAYED, "Configuration"));
         settings.addAll(Manual.settings(PRESENCE, "Configuration"));
         settings.addAll(Manual.settings(SPARKPLUG, "Configuration"));
-        settings.addAll(Manual.settings(WORK_QUEUES, "Configuration"));
+        settings.addAll(Manual.settings(WORK_QUEUES, "Managing queues"));
         return settings;
     }
 
@@ -103,8 +103,11 @@ final class BackendExamplesIT {
         run(SUBSCRIPTIONS, "Subscribe one client");
         connect(RawClient.durable("valve-1", MqttVersion.V5)).disconnect();
         run(SPARKPLUG, "Example");
+        ctl("", "publish", "--qos=1", "reports/daily", "monday");
         run(WORK_QUEUES, "Example");
-        worker("pod-1").connection().expect(Publish.class); // and never acknowledges it
+        worker("pod-1", "resize/images/#")
+                .connection()
+                .expect(Publish.class); // and never acknowledges it
         run(PRESENCE, "Example");
         connect(RawClient.ofOneConnection("doomed", MqttVersion.V5));
         awaitPresence("$SYS/presence/doomed {\"event\":\"connected");
@@ -115,7 +118,9 @@ final class BackendExamplesIT {
     private void afterTheKill() throws IOException {
         awaitPresence("$SYS/presence/doomed {\"event\":\"disconnected");
         serverSideSubscriptionsDeliver();
-        assertEquals("images/new photo-17", next(worker("pod-2")));
+        assertEquals("images/new photo-17", next(worker("pod-2", "resize/images/#")));
+        assertEquals("reports/daily monday", next(worker("pod-3", "reports/reports/#")));
+        ctl("Updated resize", "work-queue", "update", "resize", "--set=maxInflight=1");
         ctl("work queue resize stores", "explain", "--client=pod-2", "--topic=images/new");
         ctl("NBIRTH/edge-1", "retained", "list", "$sparkplug/certificates/#");
         assertEquals("lights/hall off", next(connect(RawClient.durable("lamp", MqttVersion.V5))));
@@ -130,9 +135,9 @@ final class BackendExamplesIT {
                 next(connect(RawClient.durable("valve-1", MqttVersion.V5))));
     }
 
-    private RawClient worker(String id) throws IOException {
+    private RawClient worker(String id, String group) throws IOException {
         RawClient worker = connect(RawClient.ofOneConnection(id, MqttVersion.V5));
-        worker.subscribe("$share/resize/images/#", QoS.AT_LEAST_ONCE);
+        worker.subscribe("$share/" + group, QoS.AT_LEAST_ONCE);
         return worker;
     }
 

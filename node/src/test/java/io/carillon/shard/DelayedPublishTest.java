@@ -11,6 +11,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.Principal;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.InternalQueues;
 import io.carillon.shard.api.Publication;
@@ -35,7 +36,7 @@ class DelayedPublishTest {
                     () -> false,
                     false,
                     SharedSettings.OFF,
-                    List.of());
+                    DeclaredQueues.of());
 
     private TestNode node = start();
 

@@ -3,6 +3,7 @@ package io.carillon.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.SharedSettings;
@@ -15,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** Presence events across crashes, eviction and a full disk. */
 class PresenceTest {
     static final ShardFeatures FEATURES =
-            new ShardFeatures(DelaySettings.OFF, () -> true, false, SharedSettings.OFF, List.of());
+            new ShardFeatures(
+                    DelaySettings.OFF, () -> true, false, SharedSettings.OFF, DeclaredQueues.of());
 
     private TestNode node =
             TestNode.start(4, TestNode.evicting(TestNode.SETTINGS, 0).with(FEATURES));

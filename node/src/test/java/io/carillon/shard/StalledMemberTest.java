@@ -3,6 +3,7 @@ package io.carillon.shard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.SharedSettings;
@@ -22,7 +23,7 @@ class StalledMemberTest {
                                     () -> false,
                                     false,
                                     new SharedSettings(4, 30_000),
-                                    List.of())));
+                                    DeclaredQueues.of())));
 
     @AfterEach
     void nothingFailedOnALoop() {

@@ -13,6 +13,7 @@ import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardFeatures;
@@ -22,6 +23,7 @@ import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.api.WorkQueueStatus;
 import io.carillon.shard.store.Spaces;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,15 +35,19 @@ class WorkQueueTest {
     private TestNode node = start(Strategy.ROUND_ROBIN);
 
     static ShardSettings settings(Strategy strategy, int shards) {
-        WorkQueueConfig config =
-                new WorkQueueConfig("q", "t/#", strategy, 4, 60_000, 2, 600, 1 << 20);
+        return settings(DeclaredQueues.of(spec("t/#", strategy, 4, shards)));
+    }
+
+    private static ShardSettings settings(DeclaredQueues declared) {
         return TestNode.SETTINGS.with(
                 new ShardFeatures(
-                        DelaySettings.OFF,
-                        () -> false,
-                        false,
-                        SharedSettings.OFF,
-                        List.of(WorkQueueSpec.of(config, id -> Shards.number(id, shards)))));
+                        DelaySettings.OFF, () -> false, false, SharedSettings.OFF, declared));
+    }
+
+    private static WorkQueueSpec spec(String filter, Strategy strategy, int inflight, int shards) {
+        return WorkQueueSpec.of(
+                new WorkQueueConfig("q", filter, strategy, inflight, 60_000, 2, 600, 1 << 20),
+                id -> Shards.number(id, shards));
     }
 
     private static TestNode start(Strategy strategy) {
@@ -205,15 +211,77 @@ class WorkQueueTest {
         assertEquals(0, status().messages());
     }
 
+    @Test
+    void aNewWindowAndStrategyApplyToMessagesInFlight() {
+        TestClient first = worker(node);
+        publish(10);
+        assertEquals(4, first.channel.sent.size());
+        declare(spec("t/#", Strategy.STICKY_TOPIC, 6, 4));
+        assertEquals(6, first.channel.sent.size());
+        assertEquals(List.of(), worker(node).take());
+        assertEquals(10, first.takeMessages().size());
+        assertNull(first.channel.closed);
+    }
+
+    @Test
+    void aNewFilterDisconnectsTheWorkersAndKeepsTheBacklog() {
+        TestClient former = worker(node);
+        publish(2);
+        declare(spec("u", Strategy.ROUND_ROBIN, 4, 4));
+        assertEquals(ReasonCode.ADMINISTRATIVE_ACTION, former.channel.closed);
+        publish(1);
+        node.publish("u", "new", QoS.AT_LEAST_ONCE);
+        node.run();
+        assertEquals(List.of("t=0", "t=1", "u=new"), worker(node).takeMessages());
+    }
+
+    @Test
+    void anOutdatedDeclarationDispatchesButNeitherCreatesNorResubscribes() {
+        AtomicBoolean current = new AtomicBoolean();
+        DeclaredQueues declared = new DeclaredQueues(_ -> current.get(), current::get);
+        node = TestNode.start(4, settings(declared));
+        declare(spec("t/#", Strategy.ROUND_ROBIN, 4, 4));
+        assertNull(status());
+        current.set(true);
+        assertEquals(0, status().messages());
+
+        current.set(false);
+        declare(spec("former", Strategy.ROUND_ROBIN, 4, 4));
+        node = node.crash();
+        publish(1);
+        assertEquals(List.of("t=0"), worker(node).takeMessages());
+    }
+
+    @Test
+    void aLeaderThatMayLackTheDeclarationAcknowledgesNothingThatItDrops() {
+        AtomicBoolean complete = new AtomicBoolean();
+        node = TestNode.start(4, settings(new DeclaredQueues(_ -> true, complete::get)));
+        declare(spec("t/#", Strategy.ROUND_ROBIN, 4, 4));
+        publish(600);
+        declare();
+        TestNode.TestReceipt unsure = node.publish("t", "x", QoS.AT_LEAST_ONCE);
+        node.run();
+        complete.set(true);
+        TestNode.TestReceipt leftOver = node.publish("t", "x", QoS.AT_LEAST_ONCE);
+        node.run();
+        assertEquals(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, unsure.outcome());
+        assertEquals(ReasonCode.QUOTA_EXCEEDED, leftOver.outcome());
+    }
+
+    private void declare(WorkQueueSpec... specs) {
+        node.shards.features().workQueues().replace(List.of(specs));
+        node.advanceSeconds(1);
+    }
+
     static TestClient worker(TestNode node) {
         return TestClient.connect(
                 node,
-                node.shards.features().workQueues().getFirst().workerId(),
+                node.shards.features().workQueues().all().getFirst().workerId(),
                 TestClient.Options.TRANSIENT);
     }
 
     static int replay(TestNode node) {
-        WorkQueueSpec spec = node.shards.features().workQueues().getFirst();
+        WorkQueueSpec spec = node.shards.features().workQueues().all().getFirst();
         return TestSinks.result(
                 node,
                 node.shards.adminCommit(

@@ -10,6 +10,7 @@ import io.carillon.mqtt.packet.MqttVersion;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.SubscriptionOptions.RetainHandling;
 import io.carillon.shard.Shards;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.SharedSettings;
@@ -44,7 +45,8 @@ class BackendFeaturesTest {
                     () -> true,
                     false,
                     SharedSettings.OFF,
-                    List.of(WorkQueueSpec.of(QUEUE, id -> Shards.number(id, NodeSettings.SHARDS))));
+                    DeclaredQueues.of(
+                            WorkQueueSpec.of(QUEUE, id -> Shards.number(id, NodeSettings.SHARDS))));
 
     private final List<SimClient> steady = new ArrayList<>();
     private final List<SimClient> devices = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.carillon.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.ShardFeatures;
 import io.carillon.shard.api.SharedSettings;
@@ -17,7 +18,11 @@ class StalledRemoteMemberTest {
         Simulation simulation = new Simulation(1, Simulation.NODES);
         simulation.world().features =
                 new ShardFeatures(
-                        DelaySettings.OFF, () -> false, false, new SharedSettings(4, 0), List.of());
+                        DelaySettings.OFF,
+                        () -> false,
+                        false,
+                        new SharedSettings(4, 0),
+                        DeclaredQueues.of());
         simulation.found();
         List<SimClient> members =
                 IntStream.range(0, 3)

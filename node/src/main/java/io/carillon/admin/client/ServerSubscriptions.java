@@ -85,7 +85,7 @@ public record ServerSubscriptions(Shards shards, ClientLimits limits, DecoderLim
 
     private String clientId(String id) throws Refused {
         require(
-                !InternalSessions.contains(id) && !shards.features().isWorkQueueId(id),
+                !InternalSessions.contains(id) && !shards.features().workQueues().usesClientId(id),
                 id
                         + " is an internal queue; change the topics of its sink, bridge or work queue instead");
         require(
@@ -122,7 +122,7 @@ public record ServerSubscriptions(Shards shards, ClientLimits limits, DecoderLim
                 !filter.hasWildcard() || limits.wildcardSubscriptions(),
                 "wildcards are disabled (mqtt.wildcardSubscriptions)");
         require(
-                shards.features().workQueue(filter) == null,
+                shards.features().workQueues().joinedBy(filter) == null,
                 "a persistent session cannot join a work queue");
         return filter;
     }

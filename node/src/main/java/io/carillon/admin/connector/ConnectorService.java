@@ -24,6 +24,7 @@ import io.carillon.api.v1.TestSinkRequest;
 import io.carillon.api.v1.TestSinkResponse;
 import io.carillon.bridge.Bridges;
 import io.carillon.config.bridge.BridgeConfig;
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.sink.SinkConfig;
 import io.carillon.connector.ConnectorKind;
 import io.carillon.connector.Connectors;
@@ -36,10 +37,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The gRPC service for the definitions of sinks and bridges. */
+/** The gRPC service for the definitions of sinks, bridges and work queues. */
 public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServiceImplBase {
     private final DefinitionEditor<SinkConfig> sinks;
     private final DefinitionEditor<BridgeConfig> bridges;
+    private final DefinitionEditor<WorkQueueConfig> workQueues;
     private final Bridges running;
     private final MetadataStore store;
     private final NodeFanOut nodes;
@@ -50,6 +52,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
         this.store = connectors.store();
         this.sinks = new DefinitionEditor<>(connectors.sinks(), store, nodes);
         this.bridges = new DefinitionEditor<>(connectors.bridges(), store, nodes);
+        this.workQueues = new DefinitionEditor<>(connectors.workQueues(), store, nodes);
         this.running = running;
         this.nodes = nodes;
         this.clock = clock;
@@ -64,6 +67,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
                         ListConnectorsResponse.newBuilder()
                                 .addAllSinks(sinks.list())
                                 .addAllBridges(bridges.list())
+                                .addAllWorkQueues(workQueues.list())
                                 .build());
     }
 
@@ -76,6 +80,7 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
                         ListConnectorKeysResponse.newBuilder()
                                 .addAllSinkKeys(sinks.keys())
                                 .addAllBridgeKeys(bridges.keys())
+                                .addAllWorkQueueKeys(workQueues.keys())
                                 .build());
     }
 
@@ -138,6 +143,28 @@ public final class ConnectorService extends ConnectorServiceGrpc.ConnectorServic
     @Override
     public void resumeBridge(ConnectorName request, StreamObserver<ConnectorChange> caller) {
         Reply.one(caller, () -> setPaused(request.getName(), false));
+    }
+
+    @Override
+    public void getWorkQueue(ConnectorName request, StreamObserver<Connector> caller) {
+        Reply.one(caller, () -> workQueues.get(request.getName()));
+    }
+
+    @Override
+    public void putWorkQueue(PutConnectorRequest request, StreamObserver<ConnectorChange> caller) {
+        Reply.one(caller, () -> workQueues.put(request, false));
+    }
+
+    @Override
+    public void patchWorkQueue(
+            PutConnectorRequest request, StreamObserver<ConnectorChange> caller) {
+        Reply.one(caller, () -> workQueues.put(request, true));
+    }
+
+    @Override
+    public void deleteWorkQueue(
+            DeleteConnectorRequest request, StreamObserver<ConnectorChange> caller) {
+        Reply.one(caller, () -> workQueues.delete(request, List.of()));
     }
 
     private ConnectorChange setPaused(String name, boolean paused) throws Refused {

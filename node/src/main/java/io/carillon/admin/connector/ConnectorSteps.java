@@ -18,9 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** This node's part in a change of a sink or bridge. Calls block. */
+/** This node's part in a change of a sink, bridge or work queue. Calls block. */
 public record ConnectorSteps(
-        Connectors connectors, Sinks sinks, Bridges bridges, SinkQueues queues) {
+        Connectors connectors,
+        Sinks sinks,
+        Bridges bridges,
+        SinkQueues queues,
+        WorkQueueSteps workQueues) {
     /** Less than the requesting node waits. */
     private static final long APPLY_MILLIS_MAX = 4_000;
 
@@ -29,6 +33,9 @@ public record ConnectorSteps(
     }
 
     private ConnectorQueues run(ConnectorStep step) throws Refused {
+        if (step.getKind().equals(ConnectorKind.WORK_QUEUE.noun())) {
+            return workQueues.run(step);
+        }
         String name = step.getName();
         boolean isSink = step.getKind().equals(ConnectorKind.SINK.noun());
         Definitions<?> definitions = isSink ? connectors.sinks() : connectors.bridges();
@@ -75,7 +82,7 @@ public record ConnectorSteps(
         return List.of(clientId);
     }
 
-    private static void requireApplied(CompletableFuture<Boolean> applied) throws Refused {
+    static void requireApplied(CompletableFuture<Boolean> applied) throws Refused {
         if (!Await.answer(applied)) {
             throw new Refused(Code.UNAVAILABLE, "the change is not in effect on this node yet");
         }

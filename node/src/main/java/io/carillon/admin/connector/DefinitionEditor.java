@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads, validates and commits the definitions of one kind. Calls block. */
 final class DefinitionEditor<C> {
-    /** Each has threads and connections. */
+    /** Each has threads, connections or buffers. */
     private static final int DEFINITIONS_MAX = 256;
 
     private final Definitions<C> definitions;

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs the {@link ConnectorSteps} for one sink or bridge on all nodes. Calls block. */
+/** Runs the {@link ConnectorSteps} for one definition on all nodes. Calls block. */
 record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
     /** The sum over the nodes that respond. */
     ConnectorQueues inspect() {
@@ -23,8 +23,19 @@ record Rollout(NodeFanOut nodes, ConnectorKind<?> kind, String name) {
     /** Returns the nodes on which the change is not known to be in effect. */
     Set<String> await(List<String> lagging) {
         Set<String> pending = new TreeSet<>(lagging);
-        pending.addAll(nodes.ask(step(ConnectorStep.Action.AWAIT)).refusals().keySet());
+        NodeFanOut.Said responses =
+                nodes.askWhile(step(ConnectorStep.Action.AWAIT), this::lacksLeader);
+        pending.addAll(responses.refusals().keySet());
+        if (lacksLeader(responses)) {
+            pending.addAll(responses.answers().keySet());
+        }
         return pending;
+    }
+
+    /** A work queue is in effect nowhere until its shard's leader has opened it. */
+    private boolean lacksLeader(NodeFanOut.Said responses) {
+        return kind.equals(ConnectorKind.WORK_QUEUE)
+                && sum(responses.answers().values()).getQueues() == 0;
     }
 
     /** Retries briefly while a queue is between two leaders. */

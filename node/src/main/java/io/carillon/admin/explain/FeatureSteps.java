@@ -32,7 +32,7 @@ record FeatureSteps(ShardFeatures features, Steps steps) {
     /** Explains delivery through a work queue; false if the session is no worker for the topic. */
     boolean addWorker(SessionState session, Topic topic) {
         for (Subscription subscription : session.subscriptions()) {
-            WorkQueueSpec queue = features.workQueue(subscription.filter());
+            WorkQueueSpec queue = features.workQueues().joinedBy(subscription.filter());
             if (queue != null && TopicSets.matches(queue.config().filter(), topic.name())) {
                 steps.changes(
                         Check.SHARED_GROUP,

@@ -29,7 +29,7 @@ record WorkQueueHandlers(String node, Shards shards) {
                 _ ->
                         ListWorkQueuesResponse.newBuilder()
                                 .addAllQueues(
-                                        shards.features().workQueues().stream()
+                                        shards.features().workQueues().all().stream()
                                                 .map(this::describe)
                                                 .toList())
                                 .build());
@@ -60,7 +60,7 @@ record WorkQueueHandlers(String node, Shards shards) {
     }
 
     private WorkQueueSpec find(String name) throws Refused {
-        return shards.features().workQueues().stream()
+        return shards.features().workQueues().all().stream()
                 .filter(spec -> spec.name().equals(name))
                 .findFirst()
                 .orElseThrow(

@@ -7,7 +7,8 @@ import io.carillon.config.schema.Section;
 import io.carillon.config.schema.Types;
 import io.carillon.config.schema.Units;
 import io.carillon.config.schema.Values;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The keys {@code workQueues.NAME.*}: a shared subscription group that owns its queue. */
 public record WorkQueueConfig(
@@ -77,10 +78,10 @@ public record WorkQueueConfig(
                     "Shared subscription groups with a queue of their own, by name. Set the same on all nodes.",
                     KEYS);
 
-    public static List<WorkQueueConfig> from(Values values, Problems problems) {
-        return values.names(SECTION.name()).stream()
-                .map(name -> one(name, values, problems))
-                .toList();
+    public static Map<String, WorkQueueConfig> from(Values values, Problems problems) {
+        Map<String, WorkQueueConfig> all = new TreeMap<>();
+        values.names(SECTION.name()).forEach(name -> all.put(name, one(name, values, problems)));
+        return all;
     }
 
     private static WorkQueueConfig one(String name, Values values, Problems problems) {

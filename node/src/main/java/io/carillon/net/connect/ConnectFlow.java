@@ -191,7 +191,7 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                     "the ACL denies the connection" + permission.inBrackets());
             return;
         }
-        if (broker.features().shards().isWorkQueueId(agreed.clientId())) {
+        if (broker.features().shards().workQueues().usesClientId(agreed.clientId())) {
             connection.close(
                     ReasonCode.CLIENT_IDENTIFIER_NOT_VALID, "a work queue uses this client ID");
             return;

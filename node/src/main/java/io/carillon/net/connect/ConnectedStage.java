@@ -465,6 +465,13 @@ public final class ConnectedStage implements Stage {
         }
     }
 
+    @AnyThread
+    public void followWorkQueues() {
+        if (session instanceof TransientLink here) {
+            connection.run(here::followWorkQueues);
+        }
+    }
+
     /** Ends the connection soon; returns false if it has ended, or was told to already. */
     @AnyThread
     public boolean closeLater(ReasonCode reason, String cause) {

@@ -157,7 +157,7 @@ public final class SubscribeFlow {
                             .inBrackets());
             return new SubscribeCommand.Refused(ReasonCode.NOT_AUTHORIZED);
         }
-        if (broker.features().shards().workQueue(filter) != null) {
+        if (broker.features().shards().workQueues().joinedBy(filter) != null) {
             if (isDurable || !qos.acknowledged()) {
                 return unsupported(
                         ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,

@@ -113,6 +113,13 @@ public final class TransientLink implements SessionLink {
                 .anyMatch(each -> each.options().maximumQos() != QoS.AT_MOST_ONCE);
     }
 
+    /** A work queue was declared, changed or deleted. */
+    public void followWorkQueues() {
+        if (subscriptions != null) {
+            subscriptions.followWorkQueues();
+        }
+    }
+
     /** For operators. */
     public ConnectionInfo.Transient describe(Predicate<Subscription> wanted) {
         return new ConnectionInfo.Transient(

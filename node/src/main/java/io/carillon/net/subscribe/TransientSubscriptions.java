@@ -16,6 +16,7 @@ import io.carillon.session.SubscribeCommand;
 import io.carillon.session.SubscribeCommand.Granted;
 import io.carillon.session.SubscribeCommand.Refused;
 import io.carillon.session.TransientSession;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.WorkQueueSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,7 +38,7 @@ final class TransientSubscriptions {
     /** SUBSCRIBEs that wait for other nodes. */
     private int subscribing;
 
-    /** By filter; null until it joins a work queue. */
+    /** By filter; null until it subscribes to a work queue. */
     private @Nullable Map<String, WorkerLink> workers;
 
     TransientSubscriptions(
@@ -75,7 +76,8 @@ final class TransientSubscriptions {
             return ReasonCode.QUOTA_EXCEEDED;
         }
         boolean fresh = session.subscribe(subscription);
-        if (broker.features().shards().workQueue(subscription.filter()) != null) {
+        if (workQueues().joinedBy(subscription.filter()) != null) {
+            workers = workers == null ? new LinkedHashMap<>() : workers;
             return ReasonCode.granted(QoS.AT_LEAST_ONCE); // it joins after SUBACK
         }
         // In place of the old one, at one moment: no message is lost [MQTT-3.8.4-4].
@@ -104,16 +106,31 @@ final class TransientSubscriptions {
         }
         connection.subscribed(suback);
         subscriber.addRetained(wantRetained);
-        if (!broker.features().shards().workQueues().isEmpty()) {
-            session.subscriptions().forEach(this::joinWorkQueue);
+        followWorkQueues();
+    }
+
+    /** Makes each shared subscription a worker or an ordinary member, as its group is declared. */
+    void followWorkQueues() {
+        if (connection.isClosed() || (workers == null && workQueues().all().isEmpty())) {
+            return;
+        }
+        for (Subscription each : session.subscriptions()) {
+            WorkQueueSpec queue = workQueues().joinedBy(each.filter());
+            if (queue != null && each.options().maximumQos().acknowledged()) {
+                broker.topics().unsubscribe(subscriber, each.filter());
+                joinWorkQueue(each, queue);
+            } else if (workers != null && each.filter().isShared()) {
+                leaveWorkQueue(each.filter().text());
+                broker.topics().subscribe(subscriber, each);
+            }
         }
     }
 
-    private void joinWorkQueue(Subscription subscription) {
-        WorkQueueSpec queue = broker.features().shards().workQueue(subscription.filter());
-        if (queue == null) {
-            return;
-        }
+    private DeclaredQueues workQueues() {
+        return broker.features().shards().workQueues();
+    }
+
+    private void joinWorkQueue(Subscription subscription, WorkQueueSpec queue) {
         if (workers == null) {
             workers = new LinkedHashMap<>();
         }

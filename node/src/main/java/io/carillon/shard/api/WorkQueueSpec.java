@@ -4,6 +4,7 @@ import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Principal;
 import io.carillon.record.SessionRow;
+import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public record WorkQueueSpec(
      */
     public static final ReasonCode NOT_SENT = ReasonCode.QUOTA_EXCEEDED;
 
-    private static final String PREFIX = "$queue/";
+    static final String PREFIX = "$queue/";
     private static final String WORKER_PREFIX = "\0";
 
     public static WorkQueueSpec of(WorkQueueConfig config, ToIntFunction<String> shardOf) {
@@ -37,6 +38,11 @@ public record WorkQueueSpec(
                         .orElseThrow();
         return new WorkQueueSpec(
                 config, shard, queueId, DeadLetterSession.clientId(queueId, shardOf), workerId);
+    }
+
+    /** The sessions of a queue with that name, declared or not: dead letters first. */
+    public static List<String> clientIds(String name, ToIntFunction<String> shardOf) {
+        return List.of(DeadLetterSession.clientId(PREFIX + name, shardOf), PREFIX + name);
     }
 
     public static boolean isWorker(String clientId) {
@@ -56,6 +62,10 @@ public record WorkQueueSpec(
     public static @Nullable String queueOfDeadLetters(SessionRow row) {
         int slash = owns(row) ? row.clientId().indexOf('/', PREFIX.length()) : -1;
         return slash < 0 ? null : row.clientId().substring(0, slash);
+    }
+
+    public List<String> clientIds() {
+        return List.of(deadLetterId, queueId);
     }
 
     public String name() {

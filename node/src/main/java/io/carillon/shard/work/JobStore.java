@@ -22,6 +22,7 @@ final class JobStore {
     private final DurableSubscriber letters;
     private final QueueTail tail = new QueueTail();
     private long readSeq;
+    private boolean closed;
 
     JobStore(ShardContext shard, DurableSubscriber queue, DurableSubscriber letters) {
         this.shard = shard;
@@ -29,9 +30,15 @@ final class JobStore {
         this.letters = letters;
     }
 
-    /** True once an operator has deleted one of the sessions. */
-    boolean isDeleted() {
-        return queue.session().ended() || letters.session().ended();
+    /** The sessions stay, but this object must no longer change them. */
+    void close() {
+        closed = true;
+        queue.dispatcher = null;
+    }
+
+    /** True once it is closed, or an operator has deleted one of the sessions. */
+    boolean isGone() {
+        return closed || queue.session().ended() || letters.session().ended();
     }
 
     QueueSize size() {

@@ -1,6 +1,5 @@
 package io.carillon.shard.work;
 
-import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -18,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +34,6 @@ final class WorkQueue implements JobDispatcher {
     private static final long MEMORY_BYTES_MAX = 16L << 20;
 
     private final ShardContext shard;
-    private final WorkQueueConfig config;
     private final JobStore store;
     private final WorkerPool workers;
 
@@ -46,16 +45,30 @@ final class WorkQueue implements JobDispatcher {
     /** Dead letters for which there is no room yet. */
     private final ArrayDeque<Job> dead = new ArrayDeque<>();
 
+    private WorkQueueSpec spec;
     private long bytes;
     private long acknowledged;
     private long redelivered;
     private boolean scheduled;
 
-    WorkQueue(ShardContext shard, WorkQueueConfig config, JobStore store) {
+    WorkQueue(ShardContext shard, WorkQueueSpec spec, JobStore store) {
         this.shard = shard;
-        this.config = config;
+        this.spec = spec;
         this.store = store;
-        this.workers = new WorkerPool(config.strategy());
+        this.workers = new WorkerPool(spec.config());
+    }
+
+    WorkQueueSpec spec() {
+        return spec;
+    }
+
+    /** Applies changed settings; workers keep what they have. */
+    void configure(WorkQueueSpec next) {
+        if (!next.equals(spec)) {
+            spec = next;
+            workers.configure(next.config());
+            wake();
+        }
     }
 
     JobStore store() {
@@ -68,8 +81,7 @@ final class WorkQueue implements JobDispatcher {
             leave(former, false);
             former.channel.refused(ReasonCode.USE_ANOTHER_SERVER, "the worker has reattached");
         }
-        workers.add(
-                new Worker(attachment, channel, Math.min(receiveMaximum, config.inflightMax())));
+        workers.add(new Worker(attachment, channel, receiveMaximum));
         wake();
     }
 
@@ -80,7 +92,7 @@ final class WorkQueue implements JobDispatcher {
         }
         if (command instanceof SessionCommand.Detach) {
             leave(worker, true);
-        } else if (command instanceof SessionCommand.Packets(var packets) && !store.isDeleted()) {
+        } else if (command instanceof SessionCommand.Packets(var packets) && !store.isGone()) {
             for (Packet packet : packets) {
                 if (packet instanceof Puback ack) {
                     acknowledge(worker, ack);
@@ -118,7 +130,7 @@ final class WorkQueue implements JobDispatcher {
     }
 
     private void requeue(Job job, boolean failed) {
-        if (failed && ++job.failures >= config.deliveriesMax()) {
+        if (failed && ++job.failures >= spec.config().deliveriesMax()) {
             dead.add(job);
         } else {
             redelivered++;
@@ -150,7 +162,7 @@ final class WorkQueue implements JobDispatcher {
 
     private void dispatch() {
         scheduled = false;
-        if (store.isDeleted() || !shard.journal().takesMore()) {
+        if (store.isGone() || !shard.journal().takesMore()) {
             return;
         }
         storeDeadLetters();
@@ -173,7 +185,7 @@ final class WorkQueue implements JobDispatcher {
         if (dead.size() < before) {
             LOG.info(
                     "work queue {}: {} messages were rejected or reached maxDeliveries; see carillonctl work-queue list",
-                    config.name(),
+                    spec.name(),
                     before - dead.size());
         }
     }
@@ -216,18 +228,25 @@ final class WorkQueue implements JobDispatcher {
     }
 
     /** Called about once a second. */
-    WorkQueueStatus tick() {
+    void tick() {
         for (Worker worker : workers.all()) {
-            if (worker.tick(config.ackTimeoutMillis())) {
+            if (worker.tick(spec.config().ackTimeoutMillis())) {
                 leave(worker, true);
                 worker.channel.close(
                         ReasonCode.QUOTA_EXCEEDED,
-                        "no acknowledgement within workQueues." + config.name() + ".ackTimeout");
+                        "no acknowledgement within the ackTimeout of work queue " + spec.name());
             }
         }
         wake();
-        Job oldest = jobs.isEmpty() ? null : jobs.getFirst();
-        store.trim(oldest);
+        store.trim(oldest());
+    }
+
+    private @Nullable Job oldest() {
+        return jobs.isEmpty() ? null : jobs.getFirst();
+    }
+
+    WorkQueueStatus status() {
+        Job oldest = oldest();
         long age =
                 oldest == null || oldest.queuedMillis == 0
                         ? 0

@@ -11,6 +11,7 @@ import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.AttachRequest;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.DeclaredQueues;
 import io.carillon.shard.api.ReattachRequest;
 import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.lifecycle.Sessions;
@@ -24,7 +25,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +41,12 @@ public final class WorkQueues {
             new SubscriptionOptions(
                     QoS.AT_LEAST_ONCE, false, false, SubscriptionOptions.RetainHandling.NEVER);
     private static final String NOT_OPEN =
-            "the work queue is not open at its shard's leader; check that node's log and its workQueues settings";
+            "the work queue is not open at its shard's leader; check carillonctl work-queue list and that node's log";
 
     private final ShardContext shard;
     private final Sessions sessions;
     private final LongSupplier attachments;
-    private final List<WorkQueueSpec> specs;
+    private final DeclaredQueues declared;
 
     /** By worker ID. */
     private final Map<String, WorkQueue> queues = new LinkedHashMap<>();
@@ -54,28 +57,18 @@ public final class WorkQueues {
         this.shard = shard;
         this.sessions = sessions;
         this.attachments = attachments;
-        this.specs =
-                shard.settings().features().workQueues().stream()
-                        .filter(spec -> spec.shard() == shard.number())
-                        .toList();
+        this.declared = shard.settings().features().workQueues();
     }
 
     /** Called before the shard announces its routes, and then about once a second. */
     public void tick() {
-        for (WorkQueueSpec spec : specs) {
+        closeUndeclared();
+        for (WorkQueueSpec spec : declared.all()) {
             try {
-                WorkQueue queue = queues.get(spec.workerId());
-                if (queue != null && queue.store().isDeleted()) {
-                    queue.dismiss(
-                            channel ->
-                                    channel.close(
-                                            ReasonCode.ADMINISTRATIVE_ACTION,
-                                            "an operator deleted the work queue's session"));
-                    queues.remove(spec.workerId());
-                }
-                queue = queues.computeIfAbsent(spec.workerId(), _ -> open(spec));
+                WorkQueue queue = spec.shard() == shard.number() ? reconcile(spec) : null;
                 if (queue != null) {
-                    shard.metrics().workQueues.put(spec.name(), queue.tick());
+                    queue.tick();
+                    shard.metrics().workQueues.put(spec.name(), queue.status());
                 }
             } catch (ShardStopped | StorageException e) {
                 LOG.warn("work queue {} is unavailable: {}; retrying", spec.name(), e.getMessage());
@@ -83,21 +76,104 @@ public final class WorkQueues {
         }
     }
 
-    private @Nullable WorkQueue open(WorkQueueSpec spec) {
-        DurableSubscriber stored = session(spec, spec.queueId());
-        DurableSubscriber letters = session(spec, spec.deadLetterId());
+    /**
+     * Puts a declaration into effect now. Completes once that is durable and all nodes route to the
+     * queue; with false if the queue cannot open.
+     */
+    public CompletableFuture<Boolean> apply(WorkQueueSpec spec) {
+        shard.journal().requireRoom();
+        WorkQueue queue = declared.isCurrent(spec) ? reconcile(spec) : null;
+        if (queue == null) {
+            return CompletableFuture.completedFuture(false);
+        }
+        shard.metrics().workQueues.put(spec.name(), queue.status());
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        Runnable routed =
+                () ->
+                        shard.journal()
+                                .whenDurable(() -> done.complete(true), () -> done.complete(false));
+        shard.routeAnnouncer().await(shard.number(), () -> shard.later(routed));
+        return done;
+    }
+
+    /** The messages and dead letters in these sessions; empty if they are no work queue's. */
+    public OptionalLong backlog(List<String> clientIds) {
+        return owned(clientIds).stream()
+                .mapToLong(each -> each.requireSubscriber().session().outbox().size().messages())
+                .reduce(Long::sum);
+    }
+
+    /** Deletes the sessions of a queue. False if it is still declared on this node. */
+    public boolean delete(List<String> clientIds) {
+        if (clientIds.stream().anyMatch(declared::usesClientId)) {
+            return false;
+        }
+        shard.journal().requireRoom();
+        closeUndeclared();
+        owned(clientIds).forEach(sessions::end);
+        return true;
+    }
+
+    private List<Client> owned(List<String> clientIds) {
+        return clientIds.stream()
+                .map(shard.clients()::get)
+                .filter(
+                        each ->
+                                each != null
+                                        && each.session != null
+                                        && WorkQueueSpec.owns(each.session.row()))
+                .toList();
+    }
+
+    private void closeUndeclared() {
+        for (WorkQueue queue : List.copyOf(queues.values())) {
+            if (!declared.usesClientId(queue.spec().queueId())) {
+                close(queue, "the work queue was deleted");
+            }
+        }
+    }
+
+    /** The queue as it is declared; null if it cannot open. */
+    private @Nullable WorkQueue reconcile(WorkQueueSpec spec) {
+        WorkQueue queue = queues.get(spec.workerId());
+        if (queue != null && queue.store().isGone()) {
+            close(queue, "an operator deleted the work queue's session");
+        } else if (queue != null
+                && !queue.spec().config().filter().equals(spec.config().filter())) {
+            close(queue, "the work queue's filter has changed");
+        }
+        // An outdated declaration could bring back a deleted queue or a former filter.
+        boolean mayWrite = declared.isCurrent(spec);
+        DurableSubscriber stored = session(spec, spec.queueId(), mayWrite);
+        DurableSubscriber letters = session(spec, spec.deadLetterId(), mayWrite);
         if (stored == null || letters == null) {
             return null;
         }
-        subscribe(stored, new Subscription(TopicFilter.of(spec.config().filter()), OPTIONS, 0));
-        WorkQueue queue = new WorkQueue(shard, spec.config(), new JobStore(shard, stored, letters));
+        if (mayWrite) {
+            subscribe(stored, new Subscription(TopicFilter.of(spec.config().filter()), OPTIONS, 0));
+        }
+        queue =
+                queues.computeIfAbsent(
+                        spec.workerId(),
+                        _ -> new WorkQueue(shard, spec, new JobStore(shard, stored, letters)));
+        queue.configure(spec);
         stored.dispatcher = queue;
         return queue;
     }
 
-    /** Null if a client had the ID before the queue was declared; its session is kept. */
-    private @Nullable DurableSubscriber session(WorkQueueSpec spec, String id) {
+    private void close(WorkQueue queue, String cause) {
+        queue.dismiss(channel -> channel.close(ReasonCode.ADMINISTRATIVE_ACTION, cause));
+        queue.store().close();
+        queues.remove(queue.spec().workerId());
+        shard.metrics().workQueues.remove(queue.spec().name());
+    }
+
+    /** Null if it is absent, or a client had the ID first; that client's session is kept. */
+    private @Nullable DurableSubscriber session(WorkQueueSpec spec, String id, boolean create) {
         Client known = sessions.find(id);
+        if (known == null && !create) {
+            return null;
+        }
         Client client = known == null ? sessions.openInternal(id, WorkQueueSpec.OWNER) : known;
         DurableSession session = client.session;
         if (session == null || !WorkQueueSpec.owns(session.row())) {
@@ -117,6 +193,9 @@ public final class WorkQueues {
     }
 
     private void subscribe(DurableSubscriber queue, Subscription wanted) {
+        if (List.copyOf(queue.session().subscriptions().values()).equals(List.of(wanted))) {
+            return;
+        }
         ClientEffects effects = new ClientEffects(shard, queue.client());
         queue.session().subscribe(wanted, effects);
         shard.trie().subscribe(queue, wanted);
@@ -164,7 +243,7 @@ public final class WorkQueues {
     public int replay(WorkQueueSpec spec, long endSeq) {
         shard.journal().requireRoom();
         WorkQueue queue = queues.get(spec.workerId());
-        if (queue == null || queue.store().isDeleted()) {
+        if (queue == null || queue.store().isGone()) {
             throw new ShardStopped(NOT_OPEN);
         }
         return queue.store().replay(endSeq, queue::wake);
@@ -180,6 +259,6 @@ public final class WorkQueues {
                         ? channel -> channel.refused(reason, cause)
                         : channel -> channel.close(reason, cause);
         queues.values().forEach(queue -> queue.dismiss(farewell));
-        specs.forEach(spec -> shard.metrics().workQueues.remove(spec.name()));
+        queues.values().forEach(queue -> shard.metrics().workQueues.remove(queue.spec().name()));
     }
 }

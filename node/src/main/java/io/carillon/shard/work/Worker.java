@@ -18,19 +18,24 @@ final class Worker {
     final long attachment;
     final ClientChannel channel;
 
-    private final int window;
+    private final int receiveMaximum;
     private final LinkedHashMap<Integer, Job> inFlight = new LinkedHashMap<>();
     private final List<Packet> unsent = new ArrayList<>();
+    private int window;
     private long bytes;
     private int lastPacketId;
 
     /** Since its oldest job became the oldest. */
     private int busyTicks;
 
-    Worker(long attachment, ClientChannel channel, int window) {
+    Worker(long attachment, ClientChannel channel, int receiveMaximum) {
         this.attachment = attachment;
         this.channel = channel;
-        this.window = window;
+        this.receiveMaximum = receiveMaximum;
+    }
+
+    void limitWindow(int inflightMax) {
+        window = Math.min(receiveMaximum, inflightMax);
     }
 
     int load() {

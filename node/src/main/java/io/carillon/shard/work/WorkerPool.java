@@ -1,5 +1,6 @@
 package io.carillon.shard.work;
 
+import io.carillon.config.node.WorkQueueConfig;
 import io.carillon.config.node.WorkQueueConfig.Strategy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,14 +16,26 @@ final class WorkerPool {
      */
     private record Pin(Worker worker, int jobs) {}
 
-    private final Strategy strategy;
     private final Map<Long, Worker> byAttachment = new HashMap<>();
     private final List<Worker> workers = new ArrayList<>();
     private final Map<String, Pin> pins = new HashMap<>();
+    private Strategy strategy;
+    private int inflightMax;
     private int turn;
 
-    WorkerPool(Strategy strategy) {
-        this.strategy = strategy;
+    WorkerPool(WorkQueueConfig config) {
+        this.strategy = config.strategy();
+        this.inflightMax = config.inflightMax();
+    }
+
+    void configure(WorkQueueConfig config) {
+        strategy = config.strategy();
+        inflightMax = config.inflightMax();
+        pins.clear();
+        for (Worker worker : workers) {
+            worker.limitWindow(inflightMax);
+            worker.jobs().forEach(job -> pin(keyOf(job), worker));
+        }
     }
 
     List<Worker> all() {
@@ -34,6 +47,7 @@ final class WorkerPool {
     }
 
     void add(Worker worker) {
+        worker.limitWindow(inflightMax);
         byAttachment.put(worker.attachment, worker);
         workers.add(worker);
     }
@@ -65,10 +79,14 @@ final class WorkerPool {
             return false;
         }
         worker.assign(job);
+        pin(key, worker);
+        return true;
+    }
+
+    private void pin(@Nullable String key, Worker worker) {
         if (key != null) {
             pins.compute(key, (_, pin) -> new Pin(worker, pin == null ? 1 : pin.jobs() + 1));
         }
-        return true;
     }
 
     /** The job is no longer in flight. */

@@ -34,6 +34,7 @@ final class DefinitionFuzzTest {
                 () -> {
                     read(ConnectorKind.SINK, tree.build());
                     read(ConnectorKind.BRIDGE, tree.build());
+                    read(ConnectorKind.WORK_QUEUE, tree.build());
                 });
     }
 

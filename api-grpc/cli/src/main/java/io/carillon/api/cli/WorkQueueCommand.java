@@ -1,5 +1,6 @@
 package io.carillon.api.cli;
 
+import io.carillon.api.cli.manifest.ConnectorCalls;
 import io.carillon.api.cli.output.Cell;
 import io.carillon.api.cli.output.Table;
 import io.carillon.api.v1.ListWorkQueuesRequest;
@@ -11,12 +12,24 @@ import io.carillon.api.v1.WorkQueueServiceGrpc;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /** Commands for declared work queues. */
-@Command(name = "work-queue", description = "Inspects work queues and replays their dead letters.")
-final class WorkQueueCommand {
-    @ParentCommand Carillonctl ctl;
+@Command(name = "work-queue", description = "Manages work queues and replays their dead letters.")
+final class WorkQueueCommand extends DefinitionCommand {
+    @Override
+    ConnectorCalls calls() {
+        return ConnectorCalls.workQueues(ctl.calls());
+    }
+
+    @Command(description = CREATE)
+    void create(@Mixin Settings settings) {
+        createFrom(settings);
+    }
+
+    @Command(description = UPDATE)
+    void update(@Mixin Settings settings, @Mixin Removals removed) {
+        updateFrom(settings, removed);
+    }
 
     @Command(
             description =
@@ -27,6 +40,11 @@ final class WorkQueueCommand {
                 () -> {
                     ListWorkQueuesResponse found =
                             stub().listWorkQueues(ListWorkQueuesRequest.getDefaultInstance());
+                    if (found.getQueuesCount() == 0 && ctl.out().isForPeople()) {
+                        ctl.out()
+                                .note(
+                                        "No work queues. Declare one with carillonctl work-queue create NAME --set filter=FILTER.");
+                    }
                     ctl.out().show(found, table(found));
                 });
     }

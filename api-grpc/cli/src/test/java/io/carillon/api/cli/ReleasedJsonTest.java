@@ -95,7 +95,7 @@ final class ReleasedJsonTest {
             }
         }
         if (command.name().equals("export")) {
-            words.add("--only=tokens,sinks,bridges"); // FullAnswers has no last page
+            words.add("--only=tokens,sinks,bridges,workQueues"); // FullAnswers has no last page
         }
         if (command.qualifiedName().endsWith("access set")) {
             words.add("--default=deny");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The calls that sinks and bridges have in common. */
+/** The calls that sinks, bridges and work queues have in common. */
 public record ConnectorCalls(
         Supplier<List<Connector>> list,
         Function<ConnectorName, Connector> get,
@@ -41,6 +41,18 @@ public record ConnectorCalls(
                 stub::putBridge,
                 stub::patchBridge,
                 stub::deleteBridge);
+    }
+
+    public static ConnectorCalls workQueues(Channel channel) {
+        var stub = ConnectorServiceGrpc.newBlockingStub(channel);
+        return new ConnectorCalls(
+                () ->
+                        stub.listConnectors(ListConnectorsRequest.getDefaultInstance())
+                                .getWorkQueuesList(),
+                stub::getWorkQueue,
+                stub::putWorkQueue,
+                stub::patchWorkQueue,
+                stub::deleteWorkQueue);
     }
 
     /** Names the nodes that have not confirmed a change; empty if all have. */

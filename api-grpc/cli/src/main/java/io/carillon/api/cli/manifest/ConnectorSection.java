@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Sinks or bridges. The broker compares them, since only it knows their secrets. */
+/** Sinks, bridges or work queues. The broker compares them, since only it knows their secrets. */
 record ConnectorSection(ConnectorCalls calls) implements Section {
     @Override
     public JsonObject export() {

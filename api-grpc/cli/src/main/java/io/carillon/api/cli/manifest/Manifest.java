@@ -56,6 +56,7 @@ public final class Manifest {
                 "tokens", new TokenSection(TokenServiceGrpc.newBlockingStub(channel), issueTokens));
         sections.put("sinks", new ConnectorSection(ConnectorCalls.sinks(channel)));
         sections.put("bridges", new ConnectorSection(ConnectorCalls.bridges(channel)));
+        sections.put("workQueues", new ConnectorSection(ConnectorCalls.workQueues(channel)));
     }
 
     /** The given sections, or all if none is given. */

@@ -1,0 +1,135 @@
+package io.carillon.api.cli;
+
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import io.carillon.api.cli.manifest.ConnectorCalls;
+import io.carillon.api.cli.manifest.ManifestParser;
+import io.carillon.api.cli.manifest.Trees;
+import io.carillon.api.v1.Connector;
+import io.carillon.api.v1.ConnectorChange;
+import io.carillon.api.v1.ConnectorName;
+import io.carillon.api.v1.DeleteConnectorRequest;
+import io.carillon.api.v1.PutConnectorRequest;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** The subcommands that edit the definition of a sink, bridge or work queue. */
+abstract class DefinitionCommand {
+    @ParentCommand Carillonctl ctl;
+
+    abstract ConnectorCalls calls();
+
+    static final String CREATE = "Creates a definition and starts it without a restart.";
+    static final String UPDATE = "Changes the given keys. Other keys and queued messages are kept.";
+
+    /** The keys that an update removes. */
+    static final class Removals {
+        @Option(names = "--unset", paramLabel = "KEY", description = "Removes a key. Repeatable.")
+        List<String> keys = new ArrayList<>();
+    }
+
+    /** The keys of a definition. */
+    static class Settings {
+        @Parameters(paramLabel = "NAME")
+        String name = "";
+
+        @Option(
+                names = {"-f", "--file"},
+                paramLabel = "FILE",
+                description =
+                        "YAML or JSON with the keys below the name in carillon.yaml; - for standard input.")
+        @Nullable String file;
+
+        @Option(
+                names = "--set",
+                paramLabel = "KEY=VALUE",
+                description = "Sets a key below the name in carillon.yaml. Repeatable.")
+        Map<String, String> values = new LinkedHashMap<>();
+
+        @Option(names = "--dry-run", description = "Validate and show what would change.")
+        boolean dryRun;
+
+        PutConnectorRequest.Builder request(Carillonctl ctl, List<String> removed) {
+            JsonObject config =
+                    file == null ? new JsonObject() : ManifestParser.read(file, ctl.environment());
+            removed.forEach(key -> config.add(key, JsonNull.INSTANCE));
+            values.forEach(
+                    (key, value) -> {
+                        remove(config, key);
+                        config.addProperty(key, value);
+                    });
+            addSecrets(config);
+            return PutConnectorRequest.newBuilder()
+                    .setName(name)
+                    .setConfig(Trees.struct(config))
+                    .setDryRun(dryRun);
+        }
+
+        void addSecrets(JsonObject config) {}
+
+        private static void remove(JsonObject tree, String path) {
+            tree.remove(path);
+            String[] halves = path.split("\\.", 2);
+            if (halves.length == 2 && tree.get(halves[0]) instanceof JsonObject child) {
+                remove(child, halves[1]);
+            }
+        }
+    }
+
+    @Command(description = "Prints the definition as YAML, with secrets masked.")
+    void get(@Parameters(paramLabel = "NAME") String name) {
+        Connector found = calls().get().apply(ConnectorName.newBuilder().setName(name).build());
+        ctl.out().event(found, Trees.yaml(Trees.of(found.getConfig())).stripTrailing());
+        if (found.getReadOnly()) {
+            ctl.out().note("Read-only: defined in the node's configuration.");
+        }
+    }
+
+    void createFrom(Settings settings) {
+        report(
+                calls().put().apply(settings.request(ctl, List.of()).setIfRevision(0).build()),
+                (settings.dryRun ? "Would create " : "Created ") + settings.name + ".");
+    }
+
+    void updateFrom(Settings settings, Removals removed) {
+        ConnectorChange change = calls().patch().apply(settings.request(ctl, removed.keys).build());
+        report(
+                change,
+                change.getChangedKeysCount() == 0
+                        ? settings.name + " is unchanged."
+                        : "%s %s: %s."
+                                .formatted(
+                                        settings.dryRun ? "Would update" : "Updated",
+                                        settings.name,
+                                        String.join(", ", change.getChangedKeysList())));
+    }
+
+    @Command(description = "Deletes a definition and its queues.")
+    void delete(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--force", description = "Discard undelivered messages.")
+                    boolean force) {
+        report(
+                calls().delete()
+                        .apply(
+                                DeleteConnectorRequest.newBuilder()
+                                        .setName(name)
+                                        .setForce(force)
+                                        .build()),
+                "Deleted " + name + ".");
+    }
+
+    void report(ConnectorChange change, String sentence) {
+        ctl.out().done(change, sentence);
+        if (change.getPendingNodesCount() > 0) {
+            ctl.out().note("Committed, but " + ConnectorCalls.remark(change) + ".");
+        }
+    }
+}

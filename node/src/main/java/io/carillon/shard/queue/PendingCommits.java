@@ -1,0 +1,106 @@
+package io.carillon.shard.queue;
+
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.DurableSession;
+import io.carillon.shard.api.Receipt;
+import io.carillon.shard.state.Client;
+import io.carillon.shard.state.ShardContext;
+import io.carillon.shard.store.Journal;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Wakes receivers and acknowledges publishers once the record with their messages is durable. */
+final class PendingCommits {
+    private final ShardContext shard;
+    private final SendScheduler scheduler;
+    private final DeduplicationTable deduplication;
+
+    /** What waits for the newest record, if anything that was queued does. */
+    private @Nullable Waiting waiting;
+
+    private int publicationsWaiting;
+
+    PendingCommits(ShardContext shard, SendScheduler scheduler, DeduplicationTable deduplication) {
+        this.shard = shard;
+        this.scheduler = scheduler;
+        this.deduplication = deduplication;
+    }
+
+    /** A receiver with the place of its message. */
+    record Placed(Client client, DurableSession session, long seq) {}
+
+    /** A publisher that waits. */
+    private record Told(@Nullable Receipt receipt, ReasonCode outcome) {}
+
+    /** The receivers and publishers that wait for one record. */
+    private final class Waiting {
+        private final long record;
+        private final List<Placed> placed = new ArrayList<>();
+        private final List<Told> told = new ArrayList<>();
+
+        Waiting(long record) {
+            this.record = record;
+        }
+
+        void durable() {
+            publicationsWaiting -= told.size();
+            for (Placed each : placed) {
+                each.session().outbox().committed(each.seq());
+                scheduler.wake(each.client());
+            }
+            told.forEach(each -> done(each.receipt(), each.outcome()));
+        }
+
+        void failed() {
+            waiting = null; // the next record has the number of one that was refused
+            deduplication.forget();
+            publicationsWaiting -= told.size();
+            told.forEach(each -> done(each.receipt(), shard.journal().failure()));
+        }
+    }
+
+    /** True unless the disk is nearly full, or too much waits for it. */
+    boolean hasRoom() {
+        return shard.journal().takesMore()
+                && shard.diskSpace().mayGrow(shard.number())
+                && publicationsWaiting < shard.settings().waitingMax();
+    }
+
+    /** Receivers without a publisher that waits. */
+    void await(List<Placed> placed) {
+        waiting().placed.addAll(placed);
+    }
+
+    void await(List<Placed> placed, @Nullable Receipt receipt, ReasonCode outcome) {
+        Waiting group = waiting();
+        group.placed.addAll(placed);
+        group.told.add(new Told(receipt, outcome));
+        publicationsWaiting++;
+    }
+
+    private Waiting waiting() {
+        Journal journal = shard.journal();
+        Waiting group = waiting;
+        if (group == null || group.record != journal.newest()) {
+            group = new Waiting(journal.newest());
+            waiting = group;
+            journal.whenDurable(group::durable, group::failed);
+        }
+        return group;
+    }
+
+    /** Tells a receipt once everything so far is durable. */
+    void tell(@Nullable Receipt receipt, ReasonCode outcome) {
+        shard.journal()
+                .whenDurable(
+                        () -> done(receipt, outcome),
+                        () -> done(receipt, shard.journal().failure()));
+    }
+
+    static void done(@Nullable Receipt receipt, ReasonCode outcome) {
+        if (receipt != null) {
+            receipt.done(outcome);
+        }
+    }
+}

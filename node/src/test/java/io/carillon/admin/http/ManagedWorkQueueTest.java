@@ -1,0 +1,154 @@
+package io.carillon.admin.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.carillon.mqtt.packet.Disconnect;
+import io.carillon.mqtt.packet.MqttVersion;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.testing.Carillonctl;
+import io.carillon.testing.RawClient;
+import io.carillon.testing.RawConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Work queues that are created, changed and deleted while a node runs. */
+final class ManagedWorkQueueTest {
+    private static final String CREATE = "work-queue create q --set filter=jobs/#";
+    private static final String FILTER = "$share/q/jobs/#";
+
+    @TempDir Path directory;
+    private HttpNode node;
+    private Carillonctl ctl;
+
+    private void start(String... settings) throws Exception {
+        if (node != null) {
+            node.close();
+        }
+        node = new HttpNode(directory.resolve("data"), settings);
+        ctl =
+                new Carillonctl(
+                        "127.0.0.1:" + node.broker().adminAddress().orElseThrow().getPort(),
+                        directory);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        node.close();
+    }
+
+    private void run(int exit, String pattern, String command) {
+        ctl.expect(exit, pattern, command.split(" "));
+    }
+
+    private void awaitList(String pattern) {
+        await().pollInSameThread()
+                .atMost(RawConnection.DEADLINE)
+                .untilAsserted(() -> run(0, pattern, "work-queue list"));
+    }
+
+    private RawClient worker() throws IOException {
+        RawClient worker = RawClient.ofOneConnection("worker", MqttVersion.V5);
+        worker.connect(node.broker().address("tcp"));
+        worker.subscribe(FILTER, QoS.AT_LEAST_ONCE);
+        return worker;
+    }
+
+    private static String next(RawClient worker) throws IOException {
+        return new String(worker.connection().expect(Publish.class).message().payload(), UTF_8);
+    }
+
+    @Test
+    void aQueueKeepsItsMessagesThroughChangesAndRestartsUntilItIsDeleted() throws Exception {
+        start("mqtt.queue.maxMessages=1");
+        run(0, "Created q.\nexit", CREATE + " --set maxMessages=2");
+        run(0, "", "publish --qos=1 jobs/a 1");
+        start("mqtt.queue.maxMessages=1");
+        run(0, "", "publish --qos=1 jobs/a 2");
+        run(5, "could not be stored", "publish --qos=1 jobs/a rejected");
+        run(0, "Updated q: maxMessages", "work-queue update q --unset maxMessages");
+        run(0, "", "publish --qos=1 jobs/a 3");
+        run(1, "has 3 undelivered", "work-queue delete q");
+        try (RawClient worker = worker()) {
+            assertEquals("123", next(worker) + next(worker) + next(worker));
+            run(0, "Deleted q", "work-queue delete q --force");
+            assertEquals(
+                    ReasonCode.ADMINISTRATIVE_ACTION,
+                    worker.connection().expect(Disconnect.class).reason());
+        }
+        run(0, "No work queues", "work-queue list");
+        run(3, "no work queue", "work-queue delete q");
+
+        run(0, "Created", CREATE);
+        run(0, "", "publish --qos=1 jobs/a 4");
+        try (RawClient worker = worker()) {
+            assertEquals("4", next(worker));
+        }
+    }
+
+    @Test
+    void aConnectedMemberBecomesAWorkerAndGetsEachMessageOnce() throws Exception {
+        start();
+        try (RawClient member = worker()) {
+            run(0, "Created", CREATE);
+            awaitList("jobs/# +1 +0 ");
+            run(0, "", "publish --qos=1 jobs/a 1");
+            run(0, "", "publish --qos=1 jobs/a 2");
+            assertEquals("12", next(member) + next(member));
+            awaitList("jobs/# +1 +2 ");
+        }
+    }
+
+    @Test
+    void aQueueFromTheConfigurationIsReadOnlyAndCanBeAdoptedOrDeletedAfterwards() throws Exception {
+        start("workQueues.q.filter=jobs/#", "workQueues.old.filter=jobs/#");
+        run(0, "", "publish --qos=1 jobs/a 1");
+        run(1, "read-only", "work-queue update q --set maxInflight=1");
+        run(1, "read-only", "work-queue delete q --force");
+        start();
+        run(0, "Created", CREATE);
+        awaitList("jobs/# +0 +1 ");
+        run(1, "has 1 undelivered", "work-queue delete old");
+        run(0, "Deleted", "work-queue delete old --force");
+        run(3, "", "client show $queue/old");
+    }
+
+    @Test
+    void badInputChangesNothingAndAManifestDeclaresQueues() throws Exception {
+        start();
+        run(2, "filter to a topic filter", "work-queue create q --set maxInflight=1");
+        run(2, "without \\$share/", "work-queue create q --set filter=" + FILTER);
+        run(2, "round-robin", CREATE + " --set strategy=random");
+        run(2, "--password-stdin", CREATE + " --password-stdin");
+        run(2, "not a valid name", "work-queue create a/b --set filter=a");
+        assertFalse(ctl.run("export").contains("filter"));
+
+        Path file =
+                Files.writeString(
+                        directory.resolve("manifest.yaml"),
+                        "workQueues: {q: {filter: a, maxInflight: 1}}");
+        run(0, "create workQueues.q", "apply -f " + file);
+        run(0, "No changes", "apply -f " + file);
+        run(0, "maxInflight", "export --only workQueues");
+        Files.writeString(file, "workQueues: {}");
+        run(0, "delete workQueues.q", "apply --prune -f " + file);
+    }
+
+    @Test
+    void aSessionThatAClientOpenedFirstIsKept() throws Exception {
+        start();
+        run(0, "", "subscription add --client=$queue/q mine");
+        run(3, "no work queue", "work-queue delete q --force");
+        run(0, "not yet in effect", CREATE);
+        run(0, "Deleted", "work-queue delete q");
+        run(0, "mine", "client show $queue/q");
+    }
+}
