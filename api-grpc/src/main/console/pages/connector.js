@@ -79,7 +79,10 @@ function editor(view, kind, keys, stored) {
         ...draft(),
         ifRevision: stored?.revision ?? '0',
       });
-      view.leave(list, `${title} saved.${pendingNodes.length ? ` Not yet applied on ${pendingNodes.join(', ')}.` : ''}`);
+      view.leave(
+        list,
+        `${title} saved.${pendingNodes.length ? ` Not yet applied on ${pendingNodes.join(', ')}.` : ''}`,
+      );
     });
   }
   const remove = () =>
