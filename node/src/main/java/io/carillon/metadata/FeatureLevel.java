@@ -20,6 +20,9 @@ public final class FeatureLevel {
     /** The metadata store, and the other formats of the release that introduced it. */
     public static final int V2 = 2;
 
+    /** Recorded rejections, stored retained replay and shared dead letters. */
+    public static final int V3 = 3;
+
     /** The highest level that this release supports. */
     public static final int LATEST = V2;
 

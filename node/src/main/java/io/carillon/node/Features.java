@@ -54,7 +54,8 @@ final class Features {
                 new SharedSettings(
                         config.get(MqttKeys.SHARED_MAX_BACKLOG),
                         config.get(MqttKeys.SHARED_OFFLINE_TIMEOUT)),
-                workQueues(connectors, config.get(ClusterKeys.SHARDS)));
+                workQueues(connectors, config.get(ClusterKeys.SHARDS)),
+                () -> level.isAtLeast(FeatureLevel.V3));
     }
 
     private static DeclaredQueues workQueues(Connectors connectors, int shards) {

@@ -6,14 +6,30 @@ import java.util.function.BooleanSupplier;
  * The opt-in features that the router and the shards implement.
  *
  * @param presence whether new connections of this node get events; depends on the feature level
+ * @param level3 whether the formats of feature level 3 may be written and sent
  */
 public record ShardFeatures(
         DelaySettings delayed,
         BooleanSupplier presence,
         boolean sparkplug,
         SharedSettings shared,
-        DeclaredQueues workQueues) {
+        DeclaredQueues workQueues,
+        BooleanSupplier level3) {
     public static final ShardFeatures NONE =
             new ShardFeatures(
                     DelaySettings.OFF, () -> false, false, SharedSettings.OFF, DeclaredQueues.of());
+
+    /** At the latest feature level. */
+    public ShardFeatures(
+            DelaySettings delayed,
+            BooleanSupplier presence,
+            boolean sparkplug,
+            SharedSettings shared,
+            DeclaredQueues workQueues) {
+        this(delayed, presence, sparkplug, shared, workQueues, () -> true);
+    }
+
+    public boolean atLevel3() {
+        return level3.getAsBoolean();
+    }
 }
