@@ -24,7 +24,7 @@ public final class FeatureLevel {
     public static final int V3 = 3;
 
     /** The highest level that this release supports. */
-    public static final int LATEST = V2;
+    public static final int LATEST = V3;
 
     private final Map<Integer, CompletableFuture<Void>> awaited = new ConcurrentHashMap<>();
     private volatile int current;

@@ -56,14 +56,7 @@ final class MetadataProtocol implements MetadataPeers {
             leaderChanged(shard, table.leader(shard));
         }
         table.listen(this::leaderChanged);
-        if (metadata.features().isAtLeast(FeatureLevel.V2)) {
-            refuseOlderReleases();
-        } else {
-            var _ =
-                    metadata.features()
-                            .reached(FeatureLevel.V2)
-                            .thenRunAsync(this::refuseOlderReleases, host.loop());
-        }
+        refuseOlderReleases();
     }
 
     /**
@@ -86,9 +79,21 @@ final class MetadataProtocol implements MetadataPeers {
         metadata.start(new ShardMetadata(shards), this, isNew ? supported : FeatureLevel.INITIAL);
     }
 
+    /** Enforces the current level, and each later one when it is reached. */
     private void refuseOlderReleases() {
-        members.requireFeatureLevel(FeatureLevel.V2);
-        host.links().requireVersion(Versions.FEATURE_LEVEL_2);
+        int level = metadata.features().current();
+        if (level > FeatureLevel.INITIAL) {
+            members.requireFeatureLevel(level);
+            host.links()
+                    .requireVersion(
+                            level == FeatureLevel.V2
+                                    ? Versions.FEATURE_LEVEL_2
+                                    : Versions.FEATURE_LEVEL_3);
+        }
+        var _ =
+                metadata.features()
+                        .reached(level + 1)
+                        .thenRunAsync(this::refuseOlderReleases, host.loop());
     }
 
     private void leaderChanged(int shard, @Nullable NodeId leader) {

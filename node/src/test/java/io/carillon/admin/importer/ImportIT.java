@@ -74,9 +74,9 @@ final class ImportIT {
 
             ctl.expect("carillon/imports/", "retained", "list", RECEIPTS);
             ctl.expect("1 .all nodes support 2", "cluster", "status");
-            ctl.expect("can be raised to 2", "cluster", "finalize", "--dry-run");
-            ctl.expect("is now 2", "cluster", "finalize");
-            ctl.expect("is already 2", "cluster", "finalize");
+            ctl.expect("can be raised to 3", "cluster", "finalize", "--dry-run");
+            ctl.expect("is now 3", "cluster", "finalize");
+            ctl.expect("is already 3", "cluster", "finalize");
             Awaitility.await("the receipt moves to the metadata store")
                     .atMost(RawConnection.DEADLINE)
                     .until(

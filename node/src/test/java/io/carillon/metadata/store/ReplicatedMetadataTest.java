@@ -149,10 +149,22 @@ final class ReplicatedMetadataTest {
         node.await(node.store.finalizeUpgrade(false));
         node.await(node.store.finalizeUpgrade(false));
         assertTrue(reached.isDone());
-        assertEquals(List.of(FeatureLevel.V2), node.marks);
+        assertEquals(List.of(FeatureLevel.LATEST), node.marks);
         assertFalse(MetadataLayout.hasRows(node.disk, SHARDS));
         commit(put(USERS, "a", "1"));
         assertTrue(MetadataLayout.hasRows(node.disk, SHARDS));
+    }
+
+    @Test
+    void staysAtLevel2UntilFinalized() {
+        commit(put(USERS, "a", "1"));
+        node = new StandaloneMetadata(node.disk, SHARDS).start(2, FeatureLevel.INITIAL);
+        node.await(node.store.finalizeUpgrade(true));
+        assertEquals(FeatureLevel.V2, node.store.features().current());
+
+        node.await(node.store.finalizeUpgrade(false));
+        assertEquals(List.of(FeatureLevel.LATEST), node.marks);
+        assertEquals("1", value(USERS, "a"));
     }
 
     @Test
