@@ -58,7 +58,7 @@ public final class DeclaredQueues {
     }
 
     public boolean usesClientId(String clientId) {
-        return clientId.startsWith(WorkQueueSpec.PREFIX)
+        return QueueKind.WORK_QUEUE.names(clientId)
                 && specs.stream().anyMatch(each -> each.clientIds().contains(clientId));
     }
 }

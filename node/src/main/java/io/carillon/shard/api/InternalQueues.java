@@ -39,17 +39,17 @@ public final class InternalQueues {
         changed.addAll(provisional);
         provisional.clear();
         limits = Map.copyOf(next);
-        hasSinks = next.keySet().stream().anyMatch(id -> id.startsWith(SinkSession.PREFIX));
+        hasSinks = next.keySet().stream().anyMatch(QueueKind.SINK::names);
         complete = isComplete;
         return changed;
     }
 
     QueueLimits limits(String clientId, QueueLimits ofClients) {
-        boolean internal =
-                clientId.startsWith(SinkSession.PREFIX) || clientId.startsWith("$bridge/");
-        return internal && isUnknown(clientId)
+        QueueKind kind = QueueKind.reservedFor(clientId);
+        boolean defined = kind == QueueKind.SINK || kind == QueueKind.BRIDGE;
+        return defined && isUnknown(clientId)
                 ? PROVISIONAL
-                : limits.getOrDefault(clientId, ofClients);
+                : kind.limits(limits.getOrDefault(clientId, ofClients));
     }
 
     private synchronized boolean isUnknown(String clientId) {

@@ -42,7 +42,7 @@ public record SessionLimits(
                 && !row.live()
                 && !row.hasWill()
                 && row.expirySeconds() > 0
-                && !row.clientId().startsWith("$") // sinks, bridges and dead letters
+                && QueueKind.isEvictable(row.clientId())
                 && (userBytesMax == 0 || row.userName() == null);
     }
 }

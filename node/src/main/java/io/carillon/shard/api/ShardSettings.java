@@ -101,9 +101,7 @@ public record ShardSettings(
 
     /** How much may wait for that client. */
     public QueueLimits queue(String clientId) {
-        return DeadLetterSession.queueOf(clientId) != null
-                ? DeadLetterSession.LIMITS
-                : ownQueues.limits(clientId, queue);
+        return ownQueues.limits(clientId, queue);
     }
 
     /** True for a part of the broker itself, such as a bridge: the limits of clients aren't its. */

@@ -29,7 +29,7 @@ public record SinkSession(
         int target,
         boolean inStore) {
     /** Of client ids. */
-    public static final String PREFIX = "$sink/";
+    public static final String PREFIX = QueueKind.SINK.clientId("");
 
     /** A queue of which nothing is written yet. */
     public SinkSession(
@@ -43,7 +43,7 @@ public record SinkSession(
     }
 
     public static String clientId(String sink, int index) {
-        return PREFIX + sink + "/" + index;
+        return QueueKind.SINK.clientId(sink + "/" + index);
     }
 
     public String clientId() {
@@ -59,8 +59,8 @@ public record SinkSession(
     public boolean takes(Topic topic, @Nullable String publisherId) {
         boolean isOwn =
                 publisherId != null
-                        && publisherId.startsWith(PREFIX)
-                        && publisherId.equals(PREFIX + sink);
+                        && QueueKind.SINK.names(publisherId)
+                        && publisherId.equals(QueueKind.SINK.clientId(sink));
         return !isOwn && (parallel == 1 || indexOf(topic) == index);
     }
 

@@ -7,7 +7,6 @@ import io.carillon.record.SessionRow;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A declared work queue and its client IDs, which all belong to one shard.
@@ -24,11 +23,10 @@ public record WorkQueueSpec(
      */
     public static final ReasonCode NOT_SENT = ReasonCode.QUOTA_EXCEEDED;
 
-    static final String PREFIX = "$queue/";
     private static final String WORKER_PREFIX = "\0";
 
     public static WorkQueueSpec of(WorkQueueConfig config, ToIntFunction<String> shardOf) {
-        String queueId = PREFIX + config.name();
+        String queueId = QueueKind.WORK_QUEUE.clientId(config.name());
         int shard = shardOf.applyAsInt(queueId);
         String workerId =
                 IntStream.iterate(0, i -> i + 1)
@@ -42,7 +40,8 @@ public record WorkQueueSpec(
 
     /** The sessions of a queue with that name, declared or not: dead letters first. */
     public static List<String> clientIds(String name, ToIntFunction<String> shardOf) {
-        return List.of(DeadLetterSession.clientId(PREFIX + name, shardOf), PREFIX + name);
+        String queueId = QueueKind.WORK_QUEUE.clientId(name);
+        return List.of(DeadLetterSession.clientId(queueId, shardOf), queueId);
     }
 
     public static boolean isWorker(String clientId) {
@@ -53,15 +52,7 @@ public record WorkQueueSpec(
      * Whether it is the session of a work queue or its dead letters, declared on this node or not.
      */
     public static boolean owns(SessionRow row) {
-        return row.attachment() == 0
-                && row.clientId().startsWith(PREFIX)
-                && row.principal().equals(OWNER);
-    }
-
-    /** The queue whose dead letters the session holds; else null. */
-    public static @Nullable String queueOfDeadLetters(SessionRow row) {
-        int slash = owns(row) ? row.clientId().indexOf('/', PREFIX.length()) : -1;
-        return slash < 0 ? null : row.clientId().substring(0, slash);
+        return QueueKind.of(row).isInternal() && row.principal().equals(OWNER);
     }
 
     public List<String> clientIds() {

@@ -4,7 +4,7 @@ import io.carillon.record.Rows;
 import io.carillon.record.SessionRow;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeadLetterSession;
-import io.carillon.shard.api.WorkQueueSpec;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.shard.will.Wills;
@@ -41,12 +41,11 @@ final class SessionCopier {
 
     /** Gives a session its new number. */
     SessionRow relocate(int oldShard, SessionRow old) {
-        String queue =
-                WorkQueueSpec.owns(old)
-                        ? WorkQueueSpec.queueOfDeadLetters(old)
-                        : DeadLetterSession.queueOf(old.clientId());
         String clientId =
-                queue == null ? old.clientId() : DeadLetterSession.clientId(queue, this::shardOf);
+                QueueKind.of(old) == QueueKind.DEAD_LETTERS
+                        ? DeadLetterSession.clientId(
+                                QueueKind.queueOfDeadLetters(old.clientId()), this::shardOf)
+                        : old.clientId();
         int shard = shardOf(clientId);
         long count = ++counts[shard];
         long number = Keys.number(shard, count);

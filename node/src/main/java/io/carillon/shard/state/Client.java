@@ -10,6 +10,7 @@ import io.carillon.session.DurableSession;
 import io.carillon.session.SessionBytes;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.QueueKind;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,10 @@ public final class Client implements Watcher.Party {
     /** The client's place in the topic trie; it has a durable session. */
     public DurableSubscriber requireSubscriber() {
         return Objects.requireNonNull(subscriber, "no durable session");
+    }
+
+    public QueueKind kind() {
+        return subscriber == null || session == null ? QueueKind.CLIENT : subscriber.kind();
     }
 
     /** Null unless its session is a sink's. */

@@ -1,6 +1,7 @@
 package io.carillon.shard.state;
 
 import io.carillon.session.DurableSession;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SharedSettings;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.topic.Partitions;
@@ -12,6 +13,7 @@ public final class DurableSubscriber implements Subscriber {
     private final int deliveryLoop;
     private final Client client;
     private final DurableSession session;
+    private final QueueKind kind;
     private final @Nullable SinkQueue sink;
     private final Partitions partitions;
     private volatile boolean online;
@@ -30,12 +32,22 @@ public final class DurableSubscriber implements Subscriber {
         this.deliveryLoop = shard.deliveryLoop();
         this.client = client;
         this.session = session;
+        this.kind = QueueKind.of(session.row());
         SinkSession stored = SinkStates.read(shard, client.id, session.row().principal());
         this.sink = stored == null ? null : new SinkQueue(stored);
         this.partitions =
                 sink == null
                         ? Partitions.ALL
                         : Partitions.one(sink.session.index(), sink.session.parallel());
+    }
+
+    public QueueKind kind() {
+        return kind;
+    }
+
+    /** Names the queue in a message, such as "work queue resize". */
+    public String describe() {
+        return kind.describe(client.id);
     }
 
     /** Null unless the session is a sink's; to be touched on its shard's loop only. */
