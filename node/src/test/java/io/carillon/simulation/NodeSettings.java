@@ -1,13 +1,19 @@
 package io.carillon.simulation;
 
+import io.carillon.auth.Access;
+import io.carillon.auth.AnonymousAuthenticator;
+import io.carillon.auth.Authorizer;
 import io.carillon.cluster.replication.SyncPolicy;
 import io.carillon.cluster.replication.raft.group.RaftSettings;
+import io.carillon.config.auth.AnonymousPolicy;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.InternalQueues;
+import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.SessionLimits;
 import io.carillon.shard.api.ShardSettings;
+import java.util.List;
 import java.util.Map;
 
 /** The settings of nodes: as shipped where time allows, faster where seeds would take too long. */
@@ -25,7 +31,19 @@ final class NodeSettings {
 
     private NodeSettings() {}
 
-    static ShardSettings shards() {
+    static NodeSetup setup() {
+        return new NodeSetup(
+                shards(),
+                ClientLimits.DEFAULT.queue(),
+                1 << 24,
+                new Access(
+                        new AnonymousAuthenticator(AnonymousPolicy.TRUE),
+                        List.of(),
+                        Authorizer.ALLOW_ALL),
+                PublishRights.UNCHANGED);
+    }
+
+    private static ShardSettings shards() {
         QueueLimits queue = new QueueLimits(100_000, 1 << 24, false, 20);
         // Every offline session is evicted within a second, so faults meet both states.
         SessionLimits sessions =
@@ -43,7 +61,7 @@ final class NodeSettings {
                 sessions);
     }
 
-    static ClientLimits clients(long connectMillis) {
+    static ClientLimits clients(long connectMillis, QueueLimits queue) {
         ClientLimits usual = ClientLimits.DEFAULT;
         return new ClientLimits(
                 QoS.EXACTLY_ONCE,
@@ -58,7 +76,7 @@ final class NodeSettings {
                 0,
                 0,
                 usual.subscriptionsMax(),
-                usual.queue(),
+                queue,
                 usual.outboundBytesMax(),
                 2 * connectMillis,
                 15_000,

@@ -3,6 +3,7 @@ package io.carillon.simulation;
 import io.carillon.cluster.FailureTimeout;
 import io.carillon.cluster.Incarnation;
 import io.carillon.cluster.NodeId;
+import io.carillon.cluster.ShardId;
 import io.carillon.cluster.link.PeerLinks;
 import io.carillon.cluster.link.frame.LinkIdentity;
 import io.carillon.cluster.link.frame.LinkSettings;
@@ -117,7 +118,9 @@ final class Running {
                         Map.of(),
                         FeatureLevel.LATEST);
         members = new Members(loop, world.clock, card);
-        serving = new Serving(world, core, log, loop, shardLoops);
+        serving =
+                new Serving(
+                        world, core, log, shard -> log.view(new ShardId(shard)), loop, shardLoops);
         ClusterServices services =
                 new ClusterServices(
                         members,

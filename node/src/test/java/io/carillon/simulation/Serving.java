@@ -1,11 +1,7 @@
 package io.carillon.simulation;
 
-import io.carillon.auth.Access;
-import io.carillon.auth.AnonymousAuthenticator;
-import io.carillon.auth.Authorizer;
-import io.carillon.cluster.ShardId;
-import io.carillon.cluster.replication.raft.RaftLog;
-import io.carillon.config.auth.AnonymousPolicy;
+import io.carillon.cluster.replication.ReplicatedLog;
+import io.carillon.delivery.LocalShardDelivery;
 import io.carillon.delivery.PoisonTopics;
 import io.carillon.delivery.Router;
 import io.carillon.loop.ManualLoop;
@@ -16,6 +12,7 @@ import io.carillon.net.ConnectionFactory;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.ClientFeatures;
 import io.carillon.net.connection.ListenerInfo;
+import io.carillon.net.connection.RouteBarrier;
 import io.carillon.net.loop.EventLoopDeliveries;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.LoopMemory;
@@ -24,10 +21,12 @@ import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
-import io.carillon.shard.api.PublishRights;
 import io.carillon.shard.api.RetainedSource;
+import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.api.ShardRouter;
+import io.carillon.shard.retained.AuthorizedRetained;
+import io.carillon.storage.StoreView;
 import io.carillon.topic.TopicTrie;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Instant;
@@ -35,31 +34,37 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** The clients' side of one start of a node: its event loop, their connections and the shards. */
-final class Serving {
-    private static final ListenerInfo LISTENER =
+public final class Serving {
+    public static final ListenerInfo LISTENER =
             new ListenerInfo(
                     "sim", ListenerInfo.Transport.TCP, ListenerInfo.ClientCertificates.NONE);
 
     final PublishDispatcher dispatcher;
-    final Shards shards;
+    public final Broker broker;
+    public final Shards shards;
     final ShardMetrics metrics = new ShardMetrics();
 
     private final EmbeddedChannel eventLoop;
-    private final ConnectionFactory connections;
+    public final ConnectionFactory connections;
 
     /** What the event loop does when it has its turn. */
     private final ArrayDeque<Runnable> io = new ArrayDeque<>();
 
     private boolean insideIo;
 
+    /** Without a core, the node is standalone and has no dispatcher. */
     Serving(
             World world,
-            ClusterCore core,
-            RaftLog<ShardRecord> log,
+            @Nullable ClusterCore core,
+            ReplicatedLog<ShardRecord> log,
+            IntFunction<StoreView> views,
             ManualLoop loop,
             List<ManualLoop> shardLoops) {
+        NodeSetup setup = world.setup;
         eventLoop = EmbeddedChannel.builder().ticker(world.ticker).build();
         EventLoopDeliveries deliveryLoops =
                 new EventLoopDeliveries(
@@ -68,54 +73,63 @@ final class Serving {
                                         0,
                                         eventLoop.eventLoop(),
                                         1 << 20,
-                                        new LoopMemory(1 << 24, Long.MAX_VALUE, Long.MAX_VALUE))));
+                                        new LoopMemory(
+                                                setup.cleanQueuesBytesMax(),
+                                                Long.MAX_VALUE,
+                                                Long.MAX_VALUE))));
         AtomicReference<ShardRouter> publisher = new AtomicReference<>();
         AtomicReference<Shards> all = new AtomicReference<>();
-        RetainedSource retained = core.retained(all::get);
-        TopicTrie trie = core.routes().trie();
+        RetainedSource retained = core == null ? null : core.retained(all::get);
+        TopicTrie trie = core == null ? new TopicTrie() : core.routes().trie();
         shards =
                 Shards.of(
                         NodeSettings.SHARDS,
                         shardLoops,
                         1,
                         log,
-                        shard -> log.view(new ShardId(shard)),
+                        views,
                         trie,
-                        core.routes(),
+                        core == null ? RouteAnnouncer.NONE : core.routes(),
                         publisher::get,
                         retained,
-                        PublishRights.UNCHANGED,
+                        setup.rights(),
                         world.clock,
-                        NodeSettings.shards().with(world.features),
+                        setup.shards().with(world.features),
                         metrics);
         all.set(shards);
-        List<DeliveryLoop> eventLoops =
-                core.deduplicating(
-                        deliveryLoops.deliveryLoops().stream().map(this::fromOtherLoops).toList());
+        List<DeliveryLoop> local =
+                deliveryLoops.deliveryLoops().stream().map(this::fromOtherLoops).toList();
+        List<DeliveryLoop> eventLoops = core == null ? local : core.deduplicating(local);
         AtomicReference<PublishDispatcher> ways = new AtomicReference<>();
-        loop.execute(() -> ways.set(core.serve(shards, eventLoops, publisher::get)));
-        loop.runUntilIdle();
+        if (core != null) {
+            loop.execute(() -> ways.set(core.serve(shards, eventLoops, publisher::get)));
+            loop.runUntilIdle();
+        }
         dispatcher = ways.get();
-        Router router = new Router(trie, eventLoops, dispatcher, world.features);
-        publisher.set(core.shardRouter(router));
-        connections =
-                new ConnectionFactory(
-                        new Broker(
-                                NodeSettings.clients(world.connectMillis),
-                                DecoderLimits.DEFAULT,
-                                deliveryLoops,
-                                trie,
-                                core.messages(),
-                                core.sessions(),
-                                core.routes()::await,
-                                List.of(retained),
-                                new Access(
-                                        new AnonymousAuthenticator(AnonymousPolicy.TRUE),
-                                        List.of(),
-                                        Authorizer.ALLOW_ALL),
-                                new PoisonTopics(false, InstantSource.fixed(Instant.EPOCH)),
-                                world.clock,
-                                new ClientFeatures(List.of(), QoS.AT_MOST_ONCE, world.features)));
+        Router router =
+                new Router(
+                        trie,
+                        eventLoops,
+                        core == null ? new LocalShardDelivery(1, shards) : dispatcher,
+                        world.features);
+        publisher.set(core == null ? router : core.shardRouter(router));
+        broker =
+                new Broker(
+                        NodeSettings.clients(world.connectMillis, setup.cleanQueue()),
+                        DecoderLimits.DEFAULT,
+                        deliveryLoops,
+                        trie,
+                        core == null ? router : core.messages(),
+                        core == null ? shards : core.sessions(),
+                        core == null ? RouteBarrier.ALONE : core.routes()::await,
+                        List.of(
+                                new AuthorizedRetained(
+                                        retained == null ? shards : retained, setup.rights())),
+                        setup.access(),
+                        new PoisonTopics(false, InstantSource.fixed(Instant.EPOCH)),
+                        world.clock,
+                        new ClientFeatures(List.of(), QoS.AT_MOST_ONCE, world.features));
+        connections = new ConnectionFactory(broker);
     }
 
     /** The event loop takes what comes from elsewhere when it has its turn. */
@@ -136,8 +150,13 @@ final class Serving {
         return channel;
     }
 
+    /** A channel on the event loop, with an empty pipeline. */
+    public EmbeddedChannel newChannel() {
+        return new SimChannel(eventLoop);
+    }
+
     /** Something happens to a client's connection. */
-    void later(Runnable event) {
+    public void later(Runnable event) {
         io.add(event);
     }
 

@@ -98,10 +98,14 @@ final class Simulation {
         return nodes;
     }
 
-    /** Starts the first nodes, and waits until they are ready. */
-    void found() {
+    void startFirstNodes() {
         nodes.subList(0, NODES).forEach(chaos::boot);
         membership.start();
+    }
+
+    /** Starts the first nodes, and waits until they are ready. */
+    void found() {
+        startFirstNodes();
         if (!passUntil(START_MILLIS_MAX, this::areUpReady)) {
             world.bad("liveness: the cluster is not founded: " + states());
         }
@@ -264,7 +268,7 @@ final class Simulation {
         if (world.now() % 10 == 0) {
             look();
         }
-        world.tick();
+        world.tick(1);
     }
 
     private void look() {

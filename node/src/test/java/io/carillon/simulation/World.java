@@ -23,6 +23,7 @@ final class World {
     /** How long a CONNECT waits for its shard, at nodes that start from now on. */
     long connectMillis = NodeSettings.CONNECT_MILLIS;
 
+    NodeSetup setup = NodeSettings.setup();
     ShardFeatures features = ShardFeatures.NONE;
     int initialFeatureLevel = FeatureLevel.LATEST;
 
@@ -73,16 +74,16 @@ final class World {
         return random.nextInt(bound);
     }
 
-    /** Runs what is due, then moves on by a millisecond. */
+    /** Runs what is due. */
     void runDue() {
         while (!events.isEmpty() && events.element().atMillis() <= clock.millis()) {
             events.remove().run().run();
         }
     }
 
-    void tick() {
-        clock.advanceMillis(1);
-        ticker.advanceMillis(1);
+    void tick(long millis) {
+        clock.advanceMillis(millis);
+        ticker.advanceMillis(millis);
     }
 
     void bad(String what) {
