@@ -166,6 +166,10 @@ public enum Metric {
             "New durable sessions rejected by mqtt.sessions.maxBytes or maxBytesPerUser"),
     SESSIONS_EXPIRED(COUNTER, "sessions.expired", "Expired durable sessions"),
     QUEUED(COUNTER, "queued", "Messages enqueued for durable sessions"),
+    QUEUE_ENTERED(
+            COUNTER,
+            "queue.entered",
+            "Messages that entered a stored queue of any kind, including moved ones"),
     QUEUE_MESSAGES(GAUGE, "queue.messages", "Backlog: messages queued for durable sessions"),
     QUEUE_BYTES(GAUGE, "queue.bytes", "Backlog: bytes queued for durable sessions"),
     QUEUE_OLDEST(

@@ -21,6 +21,7 @@ import io.netty.buffer.ByteBufAllocatorMetricProvider;
 import io.netty.util.internal.PlatformDependent;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -131,6 +132,12 @@ final class Counters {
                                 "loop.longest.task.seconds",
                                 "Longest task of a shard loop or the cluster loop in the last one to two minutes",
                                 Loop::longestTaskNanos),
+                new MeterTable<>("outcome", shards.queues::leftByLabel)
+                        .with(
+                                Metric.Kind.COUNTER,
+                                "queue.left",
+                                "Messages that left a stored queue: delivered, expired, moved, purged, or dropped with a cause",
+                                LongAdder::sum),
                 traffic.packets(),
                 traffic.publishes(),
                 new DurationTable(
@@ -196,6 +203,7 @@ final class Counters {
 
     private static void shards(BrokerMetrics.Builder metrics, ShardMetrics shards) {
         metrics.read(Metric.SESSIONS, shards.sessions::get)
+                .read(Metric.QUEUE_ENTERED, shards.queues.entered::sum)
                 .read(Metric.SESSIONS_CONNECTED, shards.sessionsOnline::get)
                 .read(Metric.SESSIONS_EVICTED, shards.sessionsEvicted::get)
                 .read(Metric.SESSION_LOADS, shards.sessionLoads::sum)

@@ -13,10 +13,10 @@ public interface Effects {
     /** Appends a record to the shard's log. */
     void append(ShardRecord record);
 
-    /** The session is done with an entry of its queue: acknowledged, expired or dropped. */
-    void done(long session, long seq);
+    /** A message leaves the session's queue. */
+    void left(long session, long seq, QueueExit exit);
 
-    /** The client won't get a message of its queue; {@link #done} follows. */
+    /** Records for {@code explain} that the client won't get a message; {@link #left} follows. */
     void dropped(Queued queued, DropListener.Cause cause);
 
     /** The subscriber has the message of an entry (PUBREC): its identifier is still needed. */

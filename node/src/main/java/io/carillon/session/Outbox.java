@@ -156,6 +156,18 @@ public final class Outbox {
                 return null;
             }
         }
+        return append(message, qos, retain, subscriptionIdentifiers, sharedFilter);
+    }
+
+    /** Gives a message its position regardless of the limits, and evicts nothing. */
+    public Queued append(
+            Message message,
+            QoS qos,
+            boolean retain,
+            int[] subscriptionIdentifiers,
+            @Nullable String sharedFilter) {
+        load();
+        int size = message.bytes();
         Queued queued =
                 new Queued(
                         nextSeq++,
@@ -279,7 +291,7 @@ public final class Outbox {
         // What was sent is completed, expired or not [MQTT-4.3.3-7] [MQTT-4.3.3-13].
         if (!again && message.expired(nowMillis)) {
             effects.dropped(next, DropListener.Cause.EXPIRED);
-            done(next.seq(), next.bytes(), effects); // [MQTT-3.3.2-5]
+            leave(next.seq(), next.bytes(), QueueExit.EXPIRED, effects); // [MQTT-3.3.2-5]
             return;
         }
         sentSeq = Math.max(sentSeq, next.seq() + 1);
@@ -287,7 +299,11 @@ public final class Outbox {
             if (!again) { // at most once
                 effects.send(publish(next, message, false, 0));
             }
-            done(next.seq(), next.bytes(), effects);
+            leave(
+                    next.seq(),
+                    next.bytes(),
+                    again ? QueueExit.AT_MOST_ONCE : QueueExit.DELIVERED,
+                    effects);
             return;
         }
         inflight.put(next.packetId(), Sent.of(next));
@@ -318,7 +334,11 @@ public final class Outbox {
             return;
         }
         inflight.remove(packet.packetId());
-        done(sent.seq(), sent.bytes(), effects);
+        leave(
+                sent.seq(),
+                sent.bytes(),
+                packet.reason().isError() ? QueueExit.REJECTED : QueueExit.DELIVERED,
+                effects);
     }
 
     /**
@@ -340,7 +360,7 @@ public final class Outbox {
         }
         if (packet.reason().isError()) {
             inflight.remove(packetId);
-            done(sent.seq(), sent.bytes(), effects);
+            leave(sent.seq(), sent.bytes(), QueueExit.REJECTED, effects);
             return;
         }
         if (!sent.released()) {
@@ -363,7 +383,7 @@ public final class Outbox {
             return;
         }
         inflight.remove(packet.packetId());
-        done(sent.seq(), sent.bytes(), effects);
+        leave(sent.seq(), sent.bytes(), QueueExit.DELIVERED, effects);
     }
 
     /**
@@ -402,19 +422,19 @@ public final class Outbox {
     }
 
     /** The oldest messages are done with, unless they were dropped meanwhile. */
-    public void passedOn(List<Queued> oldest, Effects effects) {
+    public void passedOn(List<Queued> oldest, QueueExit exit, Effects effects) {
         for (Queued queued : oldest) {
             if (queued.seq() >= oldestSeq()) {
                 droppedSeq = queued.seq() + 1;
-                done(queued.seq(), queued.bytes(), effects);
+                leave(queued.seq(), queued.bytes(), exit, effects);
             }
         }
     }
 
     /** Removes a message, just read from the store, from anywhere in a queue that has no client. */
-    public void remove(Queued queued, Effects effects) {
+    public void remove(Queued queued, QueueExit exit, Effects effects) {
         load();
-        done(queued.seq(), queued.bytes(), effects);
+        leave(queued.seq(), queued.bytes(), exit, effects);
     }
 
     /** All messages below this place were removed. */
@@ -426,6 +446,10 @@ public final class Outbox {
     public boolean isCrowded() {
         load();
         return messages > limits.messagesMax() * 0.9 || bytes > limits.bytesMax() * 0.9;
+    }
+
+    public QueueLimits limits() {
+        return limits;
     }
 
     /** Applies to later offers; nothing is evicted now. */
@@ -457,6 +481,11 @@ public final class Outbox {
      * @return how many; fewer than the most only if no more are left
      */
     public int purge(long endSeq, int max, Effects effects) {
+        return removeUnsent(endSeq, max, QueueExit.PURGED, effects);
+    }
+
+    /** Like {@link #purge}, with another exit. */
+    public int removeUnsent(long endSeq, int max, QueueExit exit, Effects effects) {
         load();
         int dropped = 0;
         while (dropped < max) {
@@ -466,7 +495,7 @@ public final class Outbox {
             }
             for (Queued queued : page) {
                 droppedSeq = queued.seq() + 1;
-                done(queued.seq(), queued.bytes(), effects);
+                leave(queued.seq(), queued.bytes(), exit, effects);
             }
             dropped += page.size();
         }
@@ -496,15 +525,15 @@ public final class Outbox {
         }
         droppedSeq = oldest.seq() + 1;
         effects.dropped(oldest, DropListener.Cause.QUEUE_FULL);
-        done(oldest.seq(), oldest.bytes(), effects);
+        leave(oldest.seq(), oldest.bytes(), QueueExit.QUEUE_FULL, effects);
         return true;
     }
 
-    private void done(long seq, int messageBytes, Effects effects) {
+    private void leave(long seq, int messageBytes, QueueExit exit, Effects effects) {
         doneEver++;
         messages--;
         bytes = messages == 0 ? 0 : Math.max(0, bytes - messageBytes);
-        effects.done(session, seq);
+        effects.left(session, seq, exit);
         if (inflight.isEmpty() && ready.isEmpty() && attached && ready.endSeq() == nextSeq) {
             messages = 0; // after a crash the count may include places that were done with
             bytes = 0;

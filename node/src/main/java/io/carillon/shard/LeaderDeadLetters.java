@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
 import io.carillon.session.Outbox;
+import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.DeadLetterQueues.Move;
 import io.carillon.shard.DeadLetterQueues.Progress;
@@ -77,11 +78,14 @@ final class LeaderDeadLetters {
         List<Move> moved = new ArrayList<>();
         for (Move move : moves) {
             Queued queued = move.queued();
-            outbox(source).purge(queued.seq(), Integer.MAX_VALUE, effects); // at most one batch
+            // The target has those before it, which are at most one batch.
+            outbox(source)
+                    .removeUnsent(queued.seq(), Integer.MAX_VALUE, QueueExit.DELIVERED, effects);
             if (queued.seq() < outbox(source).oldestSeq()) {
                 continue;
             }
-            Runnable remove = () -> outbox(source).passedOn(List.of(queued), effects);
+            QueueExit exit = move.letter() == null ? QueueExit.REJECTED : QueueExit.MOVED;
+            Runnable remove = () -> outbox(source).passedOn(List.of(queued), exit, effects);
             Message letter = move.letter();
             if (letters == null || letter == null) {
                 remove.run();
@@ -109,7 +113,12 @@ final class LeaderDeadLetters {
             if (outbox(sink).isCrowded() || outbox(sink).isFullFor(message.bytes())) {
                 return new Progress(count, entry.seq(), true);
             }
-            long seq = move(entry, message, sink, () -> outbox(letters).remove(entry, effects));
+            long seq =
+                    move(
+                            entry,
+                            message,
+                            sink,
+                            () -> outbox(letters).remove(entry, QueueExit.MOVED, effects));
             SinkQueue reader = Objects.requireNonNull(sink.sink());
             shard.journal()
                     .whenDurable(
@@ -130,7 +139,7 @@ final class LeaderDeadLetters {
             return new Progress(0, toSeq, false);
         }
         ClientEffects effects = new ClientEffects(shard, letters);
-        page.forEach(entry -> outbox(letters).remove(entry, effects));
+        page.forEach(entry -> outbox(letters).remove(entry, QueueExit.PURGED, effects));
         return new Progress(page.size(), page.getLast().seq() + 1, false);
     }
 

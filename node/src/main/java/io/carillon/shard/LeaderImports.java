@@ -199,17 +199,20 @@ final class LeaderImports {
         queues.startAt(session, seq);
         for (Unfinished each : inFlight) {
             Publish publish = each.publish();
-            // The entries of a chunk are consecutive: the place of an exchange that is over gets
-            // one that is done with.
             for (; seq < each.seq(); seq++) {
                 Message filler = Message.of(publish.message().topic(), new byte[0]);
-                bytes +=
-                        add(
-                                session,
+                queues.begin(filler, false, false);
+                queues.skip(
+                        session,
+                        new Queued(
                                 seq,
-                                new Publish(filler, QoS.AT_LEAST_ONCE, false, false, 0),
-                                bytes);
-                queues.done(session, seq);
+                                QoS.AT_LEAST_ONCE,
+                                false,
+                                Publish.NO_IDENTIFIERS,
+                                null,
+                                filler,
+                                bytes));
+                bytes += filler.bytes();
             }
             bytes += add(session, seq, publish, bytes);
             if (each.released()) {

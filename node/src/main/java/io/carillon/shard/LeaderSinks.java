@@ -7,6 +7,7 @@ import io.carillon.record.Queued;
 import io.carillon.record.Stamp;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
+import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.SinkQueueInfo;
@@ -205,7 +206,7 @@ final class LeaderSinks {
         }
         Client client = client(session);
         Outbox outbox = outbox(session);
-        outbox.passedOn(oldest, new ClientEffects(shard, client));
+        outbox.passedOn(oldest, QueueExit.DELIVERED, new ClientEffects(shard, client));
         drained(client);
         return !queue(session).session.paused();
     }

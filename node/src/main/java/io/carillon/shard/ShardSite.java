@@ -97,7 +97,7 @@ record ShardSite(
                 clock,
                 journal,
                 store,
-                new StoredQueues(number, store, journal, settings.memoryBytesMax()),
+                new StoredQueues(number, store, journal, settings.memoryBytesMax(), metrics.queues),
                 new RetainedMessages(number, store, journal::flush, settings.memoryBytesMax()),
                 trie,
                 routeAnnouncer,

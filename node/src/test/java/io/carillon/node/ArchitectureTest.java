@@ -11,12 +11,17 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The shape of the code: who may know whom, who may touch a vendor's library, and who is pure. */
 @AnalyzeClasses(packages = "io.carillon", importOptions = ProductClasses.class)
@@ -304,6 +309,42 @@ final class ArchitectureTest {
                                             call.getTargetOwner().isEquivalentTo(Instant.class)
                                                     && call.getName().equals("now")))
                     .allowEmptyShould(true);
+
+    /** Otherwise a message could vanish without being counted. */
+    @ArchTest
+    static final ArchRule MESSAGES_LEAVE_A_QUEUE_THROUGH_ONE_EXIT =
+            CompositeArchRule.of(onlyCallers("SessionQueue.done", "StoredQueues.finish"))
+                    .and(
+                            onlyCallers(
+                                    "StoredQueues.finish",
+                                    "StoredQueues.remove",
+                                    "StoredQueues.skip"))
+                    .and(onlyCallers("StoredQueues.skip", "LeaderImports."))
+                    .and(onlyCallers("StoredQueues.startAt", "LeaderImports."))
+                    .and(
+                            onlyCallers(
+                                    "StoredQueues.remove", "ClientEffects.left", "SessionCleanup."))
+                    .and(onlyCallers("StateReader.removal", "SessionCleanup."))
+                    .and(onlyCallers("ClientEffects.left"))
+                    .and(onlyCallers("Effects.left", "Outbox.leave"));
+
+    /** The method must exist. Callers are prefixes of CLASS.METHOD. */
+    private static ArchRule onlyCallers(String method, String... callers) {
+        return ArchRuleDefinition.methods()
+                .that(describe(method, (JavaMethod each) -> shortName(each).equals(method)))
+                .should()
+                .onlyBeCalled()
+                .byCodeUnitsThat(
+                        describe(
+                                "are " + List.of(callers),
+                                (JavaCodeUnit caller) ->
+                                        Stream.of(callers)
+                                                .anyMatch(shortName(caller)::startsWith)));
+    }
+
+    private static String shortName(JavaCodeUnit code) {
+        return code.getOwner().getSimpleName() + "." + code.getName();
+    }
 
     private static DescribedPredicate<JavaClass> threadsAndSockets() {
         List<String> packages = List.of("java.net", "java.nio.channels");

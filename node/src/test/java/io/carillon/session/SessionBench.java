@@ -193,7 +193,7 @@ final class SessionBench implements QueueStore, Effects {
     }
 
     @Override
-    public void done(long number, long seq) {
+    public void left(long number, long seq, QueueExit exit) {
         stored.remove(seq);
         doneEnd = Math.max(doneEnd, seq + 1);
         records.add("done " + seq);

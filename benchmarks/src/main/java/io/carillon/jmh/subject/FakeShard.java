@@ -7,6 +7,7 @@ import io.carillon.record.Queued;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.DropListener;
 import io.carillon.session.Effects;
+import io.carillon.session.QueueExit;
 import io.carillon.session.QueueStore;
 import java.util.List;
 
@@ -31,7 +32,7 @@ final class FakeShard implements Effects, QueueStore {
     }
 
     @Override
-    public void done(long session, long seq) {
+    public void left(long session, long seq, QueueExit exit) {
         records++;
     }
 

@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.Queued;
 import io.carillon.session.DurableSession;
+import io.carillon.session.QueueExit;
 import io.carillon.shard.queue.Reassignment;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ClientEffects;
@@ -131,7 +132,7 @@ final class OfflineMembers {
                                 Integer.MAX_VALUE,
                                 Long.MAX_VALUE)) {
             if (positions.contains(queued.seq())) {
-                session.outbox().remove(queued, effects);
+                session.outbox().remove(queued, QueueExit.MOVED, effects);
             }
         }
         shard.onceStored(this::tick);

@@ -8,6 +8,7 @@ import io.carillon.record.Queued;
 import io.carillon.record.SessionRow;
 import io.carillon.record.ShardRecord.SessionSaved;
 import io.carillon.session.DurableSession;
+import io.carillon.session.QueueExit;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.SharedSelection;
 import io.carillon.shard.state.ShardContext;
@@ -57,7 +58,11 @@ final class SessionCleanup {
             if (session.outbox().mayGoToAnother(queued)) {
                 shared.add(queued);
             } else {
-                shard.queues().done(number, queued.seq());
+                shard.queues()
+                        .remove(
+                                number,
+                                queued.seq(),
+                                queued.released() ? QueueExit.DELIVERED : QueueExit.SESSION_ENDED);
             }
         }
         long next = page.getLast().seq() + 1;
@@ -126,7 +131,13 @@ final class SessionCleanup {
 
     private void goOn(DurableSession session, List<Queued> given, Runnable then) {
         if (shard.journal().isOpen()) {
-            given.forEach(queued -> shard.queues().done(session.row().session(), queued.seq()));
+            given.forEach(
+                    queued ->
+                            shard.queues()
+                                    .remove(
+                                            session.row().session(),
+                                            queued.seq(),
+                                            QueueExit.MOVED));
             then.run();
         }
     }

@@ -9,6 +9,7 @@ import io.carillon.record.ShardRecord;
 import io.carillon.session.DropListener;
 import io.carillon.session.DropRecord;
 import io.carillon.session.Effects;
+import io.carillon.session.QueueExit;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.ShardMetrics;
 import io.carillon.shard.store.Journal;
@@ -45,8 +46,8 @@ public final class ClientEffects implements Effects {
     }
 
     @Override
-    public void done(long session, long seq) {
-        queues.done(session, seq);
+    public void left(long session, long seq, QueueExit exit) {
+        queues.remove(session, seq, exit);
     }
 
     @Override

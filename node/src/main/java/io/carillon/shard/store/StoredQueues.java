@@ -10,7 +10,9 @@ import io.carillon.record.ShardRecord.Advance;
 import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.QueuesChanged;
 import io.carillon.record.ShardRecord.Received;
+import io.carillon.session.QueueExit;
 import io.carillon.session.QueueStore;
+import io.carillon.shard.api.QueueCounters;
 import io.carillon.storage.StoreView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +37,7 @@ public final class StoredQueues implements QueueStore {
     private final StoreView store;
     private final Journal journal;
     private final Blocks blocks;
+    private final QueueCounters counters;
     private final Map<Long, SessionQueue> sessions = new HashMap<>();
 
     // What this turn changes.
@@ -64,7 +67,13 @@ public final class StoredQueues implements QueueStore {
 
     private final long readAheadBytesMax;
 
-    public StoredQueues(int shard, StoreView store, Journal journal, long memoryBytesMax) {
+    public StoredQueues(
+            int shard,
+            StoreView store,
+            Journal journal,
+            long memoryBytesMax,
+            QueueCounters counters) {
+        this.counters = counters;
         this.readAheadBytesMax = memoryBytesMax;
         this.store = store;
         this.journal = journal;
@@ -150,6 +159,17 @@ public final class StoredQueues implements QueueStore {
 
     /** Stores an entry. */
     public void add(long session, Queued queued) {
+        counters.entered.increment();
+        put(session, queued);
+    }
+
+    /** Uses up a position without queueing a message: the entries of a chunk are consecutive. */
+    public void skip(long session, Queued filler) {
+        put(session, filler);
+        finish(of(session), filler.seq());
+    }
+
+    private void put(long session, Queued queued) {
         SessionQueue queue = of(session);
         change(queue);
         if (queue.lastRecord <= readable) {
@@ -167,9 +187,16 @@ public final class StoredQueues implements QueueStore {
         origins.put(new PublishSource(received.session(), received.via()), received);
     }
 
-    /** An entry is done with. */
-    public void done(long session, long seq) {
+    /** Removes an entry. This is the only way out of a stored queue. */
+    public void remove(long session, long seq, QueueExit exit) {
         SessionQueue queue = of(session);
+        if (!queue.isDone(seq)) {
+            finish(queue, seq);
+            counters.left(exit).increment();
+        }
+    }
+
+    private void finish(SessionQueue queue, long seq) {
         if (!queue.isAdded(seq) && !queue.knows(seq)) {
             learn(queue, seq);
         }

@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.record.Queued;
 import io.carillon.session.Outbox;
+import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
 import io.carillon.shard.state.ClientEffects;
 import io.carillon.shard.state.DurableSubscriber;
@@ -78,9 +79,9 @@ final class JobStore {
         return job.entry.seq() < outbox(queue).oldestSeq();
     }
 
-    void remove(Job job) {
+    void remove(Job job, QueueExit exit) {
         if (!isPurged(job)) {
-            outbox(queue).remove(job.entry, effects(queue));
+            outbox(queue).remove(job.entry, exit, effects(queue));
         }
     }
 
@@ -120,7 +121,7 @@ final class JobStore {
             return false;
         }
         shard.queues().begin(message, false, false);
-        outbox(from).remove(entry, effects(from));
+        outbox(from).remove(entry, QueueExit.MOVED, effects(from));
         Queued added =
                 outbox(to)
                         .offer(

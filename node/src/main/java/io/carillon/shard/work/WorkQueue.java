@@ -4,6 +4,7 @@ import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Queued;
+import io.carillon.session.QueueExit;
 import io.carillon.session.QueueSize;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.api.ClientChannel;
@@ -110,7 +111,7 @@ final class WorkQueue implements JobDispatcher {
         workers.unpin(job);
         if (!ack.reason().isError()) {
             acknowledged++;
-            store.remove(job);
+            store.remove(job, QueueExit.DELIVERED);
             forget(job);
         } else if (ack.reason() == WorkQueueSpec.NOT_SENT) {
             requeue(job, true);
@@ -196,7 +197,7 @@ final class WorkQueue implements JobDispatcher {
             Job job = next.next();
             if (store.isPurged(job) || job.message.expired(now)) {
                 shard.metrics().droppedExpired.add(store.isPurged(job) ? 0 : 1);
-                store.remove(job);
+                store.remove(job, QueueExit.EXPIRED);
                 forget(job);
                 next.remove();
             } else if (workers.assign(job)) {
