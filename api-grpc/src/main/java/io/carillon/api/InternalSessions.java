@@ -1,11 +1,23 @@
 package io.carillon.api;
 
-/** The sessions that hold the queues of sinks and bridges. No MQTT client can have their ids. */
+import io.carillon.api.v1.Client;
+
+/** Recognizes internal queues in the responses of leaders whose release does not mark them. */
 public final class InternalSessions {
     private InternalSessions() {}
 
-    public static boolean contains(String clientId) {
-        return clientId.startsWith("$sink/") || clientId.startsWith("$bridge/");
+    /** False if the ID cannot be that of an internal queue. */
+    public static boolean mayContain(String clientId) {
+        return clientId.startsWith("$");
+    }
+
+    public static boolean contains(Client client) {
+        String id = client.getClientId();
+        return client.getInternal()
+                || id.startsWith("$sink/")
+                || id.startsWith("$bridge/")
+                || (id.startsWith("$queue/")
+                        && client.getSession().getUserName().equals("$work-queue"));
     }
 
     /** The client id of one of a sink's queues. */

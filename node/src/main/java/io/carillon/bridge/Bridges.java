@@ -11,6 +11,7 @@ import io.carillon.connector.Definitions;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.codec.DecoderLimits;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.shard.api.QueueKind;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
@@ -27,7 +28,6 @@ import java.util.stream.Collectors;
 @AnyThread
 public final class Bridges implements AutoCloseable {
     private static final int STOP_SECONDS_MAX = 5;
-    private static final String SESSIONS = "$bridge/";
 
     private record Running(Bridge bridge, EventLoop loop, long revision) {}
 
@@ -65,11 +65,11 @@ public final class Bridges implements AutoCloseable {
 
     /** The client ID of a bridge at this broker; no network client may use it. */
     public static String sessionId(String name) {
-        return SESSIONS + name;
+        return QueueKind.BRIDGE.clientId(name);
     }
 
     public static boolean isSession(String clientId) {
-        return clientId.startsWith(SESSIONS);
+        return QueueKind.reservedFor(clientId) == QueueKind.BRIDGE;
     }
 
     /** Accepts defined bridges without credentials or ACL, so only for in-process connections. */

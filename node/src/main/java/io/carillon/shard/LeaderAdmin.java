@@ -10,10 +10,10 @@ import io.carillon.record.ShardRecord;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
 import io.carillon.shard.api.ClientChannel;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.QueuePage;
 import io.carillon.shard.api.SessionInfo;
 import io.carillon.shard.api.SessionState;
-import io.carillon.shard.api.WorkQueueSpec;
 import io.carillon.shard.evict.EvictedStore.Subscribed;
 import io.carillon.shard.lifecycle.Attachments;
 import io.carillon.shard.lifecycle.Sessions;
@@ -90,7 +90,11 @@ public final class LeaderAdmin {
 
     /** The facts about a client that need no disk read. */
     public record Brief(
-            String clientId, @Nullable String userName, boolean connected, boolean durable) {}
+            String clientId,
+            @Nullable String userName,
+            boolean connected,
+            boolean durable,
+            QueueKind kind) {}
 
     /** A session's backlog, including messages in flight. */
     public record Backlog(Brief client, long bytes) {}
@@ -166,7 +170,8 @@ public final class LeaderAdmin {
     }
 
     private static Brief brief(EvictedRow row) {
-        return new Brief(row.session().clientId(), row.session().userName(), false, true);
+        return new Brief(
+                row.session().clientId(), row.session().userName(), false, true, QueueKind.CLIENT);
     }
 
     private Iterator<Client> resume(Cursor cursor) {
@@ -178,7 +183,8 @@ public final class LeaderAdmin {
 
     private static Brief brief(Client client) {
         String user = client.principal.userName();
-        return new Brief(client.id, user, client.isConnected(), client.session != null);
+        return new Brief(
+                client.id, user, client.isConnected(), client.session != null, client.kind());
     }
 
     /** Describes the known clients among these, with their matching subscriptions. */
@@ -295,10 +301,7 @@ public final class LeaderAdmin {
     /** Disconnects a client and reassigns its session to a user; false if it has none. */
     public boolean give(String clientId, String userName, String cause) {
         Client client = sessions.find(clientId);
-        if (client == null
-                || client.session == null
-                || client.sink() != null
-                || WorkQueueSpec.owns(client.session.row())) {
+        if (client == null || client.session == null || client.kind().isInternal()) {
             return false;
         }
         shard.journal().requireRoom();
@@ -328,5 +331,11 @@ public final class LeaderAdmin {
         CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
         commit(_ -> true, confirmed);
         return confirmed;
+    }
+
+    /** {@link QueueKind#CLIENT} also for an unknown client. */
+    public QueueKind kind(String clientId) {
+        Client client = shard.clients().get(clientId);
+        return client == null ? QueueKind.reservedFor(clientId) : client.kind();
     }
 }

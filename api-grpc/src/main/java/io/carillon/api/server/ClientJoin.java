@@ -29,11 +29,7 @@ final class ClientJoin {
     List<Client> all() {
         return clients.values().stream()
                 .filter(each -> each.hasConnection() || each.hasSession())
-                .map(
-                        each ->
-                                each.toBuilder()
-                                        .setInternal(InternalSessions.contains(each.getClientId()))
-                                        .build())
+                .map(each -> each.toBuilder().setInternal(InternalSessions.contains(each)).build())
                 .toList();
     }
 

@@ -6,22 +6,35 @@ import io.carillon.api.Refused;
 import io.carillon.api.between.NodeAnswer;
 import io.carillon.api.between.NodeQuestion;
 import io.carillon.api.v1.Bridge;
+import io.carillon.api.v1.Client;
 import io.carillon.api.v1.ListBridgesRequest;
 import io.carillon.api.v1.ListSinksRequest;
 import io.carillon.api.v1.Sink;
+import io.carillon.api.v1.WorkQueue;
 import java.util.Collection;
+import java.util.List;
 
 /**
- * Protects the queues of configured sinks and bridges from calls that are meant for clients. It
- * asks all nodes, since the queue's leader may lack the configuration, or be of a release without
- * this check.
+ * Protects the queues of configured sinks, bridges and work queues from calls that are meant for
+ * clients. It asks all nodes, since the queue's leader may lack the configuration, or be of a
+ * release without this check.
  */
 final class InternalSessionGuard {
     private InternalSessionGuard() {}
 
     static void check(NodeFanOut nodes, String clientId) throws Refused {
-        if (!InternalSessions.contains(clientId)) {
+        if (!InternalSessions.mayContain(clientId)) {
             return;
+        }
+        List<Client> found = ClientLookup.of(nodes, List.of(clientId), "").clients();
+        if (!found.isEmpty() && !found.getFirst().getInternal()) {
+            return;
+        }
+        for (WorkQueue queue : WorkQueueApi.list(nodes).getQueuesList()) {
+            if (clientId.equals(queue.getClientId())
+                    || clientId.equals(queue.getDeadLetterClientId())) {
+                throw inUse(clientId, "work queue", queue.getName());
+            }
         }
         for (NodeAnswer answer :
                 ask(
@@ -41,7 +54,7 @@ final class InternalSessionGuard {
                         NodeQuestion.newBuilder()
                                 .setListBridges(ListBridgesRequest.getDefaultInstance()))) {
             for (Bridge bridge : answer.getBridges().getBridgesList()) {
-                if (bridge.getClientId().equals(clientId)) {
+                if ((clientId + "/").startsWith(bridge.getClientId() + "/")) {
                     throw inUse(clientId, "bridge", bridge.getName());
                 }
             }

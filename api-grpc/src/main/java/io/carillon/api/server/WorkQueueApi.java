@@ -24,10 +24,11 @@ final class WorkQueueApi extends WorkQueueServiceGrpc.WorkQueueServiceImplBase {
     @Override
     public void listWorkQueues(
             ListWorkQueuesRequest request, StreamObserver<ListWorkQueuesResponse> caller) {
-        Reply.one(caller, () -> merge(nodes.ask(request).understood()));
+        Reply.one(caller, () -> list(nodes));
     }
 
-    private static ListWorkQueuesResponse merge(NodeFanOut.Said said) {
+    static ListWorkQueuesResponse list(NodeFanOut nodes) throws Refused {
+        NodeFanOut.Said said = nodes.ask(ListWorkQueuesRequest.getDefaultInstance()).understood();
         Map<String, WorkQueue> byName = new TreeMap<>();
         for (NodeAnswer answer : said.answers().values()) {
             for (WorkQueue queue : answer.getWorkQueues().getQueuesList()) {

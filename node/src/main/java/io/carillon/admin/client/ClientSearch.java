@@ -148,7 +148,9 @@ final class ClientSearch {
         List<Brief> next = Await.answer(shards.admin(shard, s -> s.clients(cursor, SLICE)));
         while (!next.isEmpty()) {
             for (Brief client : next) {
-                boolean state = wanted.getState() != State.AWAY || !client.connected();
+                boolean state =
+                        wanted.getState() != State.AWAY
+                                || (!client.connected() && !client.kind().isInternal());
                 if (client.durable() && state && users.test(userName(client.userName()))) {
                     found.add(client.clientId());
                 }

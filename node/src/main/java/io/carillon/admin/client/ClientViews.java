@@ -11,6 +11,7 @@ import io.carillon.net.connection.ConnectionInfo;
 import io.carillon.net.listen.channel.ClientAddress;
 import io.carillon.record.SessionRow;
 import io.carillon.session.QueueSize;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SessionInfo;
 
 /** A client as the admin API shows it, as far as one part of this node knows it. */
@@ -79,6 +80,7 @@ final class ClientViews {
         QueueSize queue = info.queue();
         if (row != null && row.durable() && queue != null) {
             client.setSession(session(info, row))
+                    .setInternal(QueueKind.of(row).isInternal())
                     .setQueue(queue(queue))
                     .setSubscriptionCount(info.subscriptionCount());
             info.subscriptions()

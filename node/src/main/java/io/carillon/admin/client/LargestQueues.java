@@ -4,7 +4,6 @@ import com.google.rpc.Code;
 import io.carillon.admin.reply.AdminViews;
 import io.carillon.admin.reply.Await;
 import io.carillon.api.Glob;
-import io.carillon.api.InternalSessions;
 import io.carillon.api.PageOf;
 import io.carillon.api.Refused;
 import io.carillon.api.between.FindLargestQueues;
@@ -76,7 +75,7 @@ final class LargestQueues {
         return client -> {
             String user = client.userName();
             boolean fits = state == State.ANY || client.connected() == (state == State.CONNECTED);
-            boolean hidden = state == State.AWAY && InternalSessions.contains(client.clientId());
+            boolean hidden = state == State.AWAY && client.kind().isInternal();
             return fits
                     && !hidden
                     && ids.test(client.clientId())

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.Handlers;
-import io.carillon.api.InternalSessions;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.AddSubscriptionRequest;
 import io.carillon.api.v1.AddSubscriptionResponse;
@@ -85,7 +84,8 @@ public record ServerSubscriptions(Shards shards, ClientLimits limits, DecoderLim
 
     private String clientId(String id) throws Refused {
         require(
-                !InternalSessions.contains(id) && !shards.features().workQueues().usesClientId(id),
+                !Await.answer(shards.admin(id, leader -> leader.kind(id))).isInternal()
+                        && !shards.features().workQueues().usesClientId(id),
                 id
                         + " is an internal queue; change the topics of its sink, bridge or work queue instead");
         require(

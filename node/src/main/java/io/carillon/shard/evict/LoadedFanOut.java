@@ -5,6 +5,7 @@ import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.BroadcastRow;
 import io.carillon.shard.api.Publication;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.DurableSubscriber;
@@ -63,7 +64,7 @@ public final class LoadedFanOut implements NamedTask {
      * broker's own sessions report a full queue.
      */
     public static boolean serves(Target target) {
-        return target.qos().acknowledged() && !target.subscriber().clientId().startsWith("$");
+        return target.qos().acknowledged() && QueueKind.isEvictable(target.subscriber().clientId());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.carillon.shard.state;
 
 import io.carillon.metadata.store.LeaderRows;
 import io.carillon.record.Principal;
+import io.carillon.shard.api.QueueKind;
 import io.carillon.shard.api.SinkSession;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
@@ -22,9 +23,12 @@ public final class SinkStates {
     private static final byte FORMAT = 1;
     private static final int ROW_BYTES = 27;
 
-    private static final Pattern CLIENT_ID = Pattern.compile("\\$sink/([^/]+)/(\\d{1,3})");
+    private static final Pattern CLIENT_ID =
+            Pattern.compile(Pattern.quote(QueueKind.SINK.clientId("")) + "([^/]+)/(\\d{1,3})");
     private static final Pattern PACKED_USER =
-            Pattern.compile("\\$sink/(\\p{XDigit}{16})/([1-9]\\d{0,2})");
+            Pattern.compile(
+                    Pattern.quote(QueueKind.SINK.clientId(""))
+                            + "(\\p{XDigit}{16})/([1-9]\\d{0,2})");
     private static final String HOLDS_BACK = "holds-back";
     private static final String PAUSED = "paused";
     private static final String WRITTEN = "written-";
@@ -33,7 +37,7 @@ public final class SinkStates {
 
     /** Null if the session is not a sink's queue. */
     public static @Nullable SinkSession read(ShardContext shard, String clientId, Principal owner) {
-        if (!clientId.startsWith(SinkSession.PREFIX)) {
+        if (QueueKind.reservedFor(clientId) != QueueKind.SINK) {
             return null;
         }
         Matcher id = CLIENT_ID.matcher(clientId);
@@ -113,7 +117,7 @@ public final class SinkStates {
         if (sink.written() > 0) {
             groups.add(WRITTEN + sink.written());
         }
-        return new Principal(SinkSession.PREFIX + sink.queueId() + "/" + sink.parallel(), groups);
+        return new Principal(SinkSession.clientId(sink.queueId(), sink.parallel()), groups);
     }
 
     private static @Nullable SinkSession unpack(String sink, int index, Principal owner) {

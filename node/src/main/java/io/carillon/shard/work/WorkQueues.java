@@ -117,11 +117,7 @@ public final class WorkQueues {
     private List<Client> owned(List<String> clientIds) {
         return clientIds.stream()
                 .map(shard.clients()::get)
-                .filter(
-                        each ->
-                                each != null
-                                        && each.session != null
-                                        && WorkQueueSpec.owns(each.session.row()))
+                .filter(each -> each != null && each.kind().isInternal())
                 .toList();
     }
 
@@ -176,7 +172,7 @@ public final class WorkQueues {
         }
         Client client = known == null ? sessions.openInternal(id, WorkQueueSpec.OWNER) : known;
         DurableSession session = client.session;
-        if (session == null || !WorkQueueSpec.owns(session.row())) {
+        if (session == null || !client.kind().isInternal()) {
             if (conflicts.add(id)) {
                 LOG.error(
                         "work queue {} cannot open because a client uses the ID {}; rename the queue or delete that session",
