@@ -70,13 +70,13 @@ public enum Bug {
         @Override
         CodeTransform change() {
             ClassDesc receipt = ClassDesc.of("io.carillon.shard.api.Receipt");
-            MethodTypeDesc done = MethodTypeDesc.of(ConstantDescs.CD_void, receipt, REASON);
+            MethodTypeDesc done = MethodTypeDesc.of(ConstantDescs.CD_void, receipt, OUTCOME);
             return before(
                     sometimes(
                             2,
                             code ->
                                     code.aload(2)
-                                            .getstatic(REASON, "SUCCESS", REASON)
+                                            .getstatic(STORED, "STORED", STORED)
                                             .invokestatic(OWNER_OF_RETAINED, "done", done)
                                             .return_()));
         }
@@ -110,7 +110,8 @@ public enum Bug {
         }
     };
 
-    private static final ClassDesc REASON = ClassDesc.of("io.carillon.mqtt.packet.ReasonCode");
+    private static final ClassDesc OUTCOME = ClassDesc.of("io.carillon.session.PublishOutcome");
+    private static final ClassDesc STORED = OUTCOME.nested("Stored");
     private static final ClassDesc OWNER_OF_RETAINED =
             ClassDesc.of("io.carillon.shard.retained.RetainedStore");
 

@@ -1,8 +1,8 @@
 package io.carillon.delivery;
 
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.topic.Match;
@@ -17,7 +17,8 @@ public interface MessageRouter {
      * @param receipt null at QoS 0: then nobody waits
      * @return the outcome if it is known at once, or null if the receipt is told later
      */
-    @Nullable ReasonCode publish(Publication publication, Match match, @Nullable Receipt receipt);
+    @Nullable PublishOutcome publish(
+            Publication publication, Match match, @Nullable Receipt receipt);
 
     /** True while too many messages wait to be routed: publishers should pause. */
     default boolean congested() {

@@ -1,6 +1,8 @@
 package io.carillon.delivery;
 
-import io.carillon.mqtt.packet.ReasonCode;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Receipt;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -12,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class PublishReceipt implements Receipt {
     private final Receipt whole;
     private final AtomicInteger shares = new AtomicInteger(1);
-    private volatile ReasonCode outcome = ReasonCode.SUCCESS;
+    private volatile PublishOutcome outcome = STORED;
 
     public PublishReceipt(Receipt whole) {
         this.whole = whole;
@@ -30,8 +32,8 @@ public final class PublishReceipt implements Receipt {
     }
 
     @Override
-    public void done(ReasonCode shareOutcome) {
-        if (shareOutcome.isError()) {
+    public void done(PublishOutcome shareOutcome) {
+        if (!shareOutcome.isSuccess()) {
             fail(shareOutcome);
         }
         close();
@@ -47,21 +49,8 @@ public final class PublishReceipt implements Receipt {
         return whole.failsFast();
     }
 
-    private synchronized void fail(ReasonCode error) {
-        if (!outcome.isError() || severity(error) >= severity(outcome)) {
-            outcome = error;
-        }
-    }
-
-    /**
-     * MQTT 3.x acknowledges a message that a full queue dropped, and after a full sink only sinks
-     * get the retransmission. Neither may hide that a shard failed to store the message.
-     */
-    private static int severity(ReasonCode error) {
-        if (error == ReasonCode.QUOTA_EXCEEDED) {
-            return 0;
-        }
-        return error == SINK_FULL ? 1 : 2;
+    private synchronized void fail(PublishOutcome error) {
+        outcome = outcome.worst(error);
     }
 
     private void close() {

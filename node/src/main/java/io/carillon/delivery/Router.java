@@ -1,12 +1,16 @@
 package io.carillon.delivery;
 
+import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.SparkplugTopics;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.SelectedMember;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
@@ -70,12 +74,12 @@ public final class Router implements MessageRouter, ShardRouter {
      * @return the outcome if nothing must be stored: the receipt is not told then. Else null
      */
     @Override
-    public @Nullable ReasonCode publish(
+    public @Nullable PublishOutcome publish(
             Publication publication, Match match, @Nullable Receipt receipt) {
         return route(publication, match, SharedSelection.NONE, receipt);
     }
 
-    private @Nullable ReasonCode route(
+    private @Nullable PublishOutcome route(
             Publication publication,
             @Nullable Match known,
             SharedSelection selection,
@@ -116,7 +120,7 @@ public final class Router implements MessageRouter, ShardRouter {
                         null),
                 SharedSelection.NONE,
                 both.share());
-        ReasonCode outcome =
+        PublishOutcome outcome =
                 routePlain(birth, null, selection, receipt == null ? null : both.share());
         if (receipt != null && outcome != null) {
             both.done(outcome);
@@ -129,7 +133,7 @@ public final class Router implements MessageRouter, ShardRouter {
         return certificates.sum();
     }
 
-    private @Nullable ReasonCode routePlain(
+    private @Nullable PublishOutcome routePlain(
             Publication publication,
             @Nullable Match known,
             SharedSelection selection,
@@ -142,9 +146,10 @@ public final class Router implements MessageRouter, ShardRouter {
                         publication, known == null ? trie.match(topic) : known, selection, receipt);
     }
 
-    private @Nullable ReasonCode delay(Publication publication, @Nullable Receipt receipt) {
-        if (delays.rejection(publication.message().topic()) != null) {
-            return ReasonCode.TOPIC_NAME_INVALID;
+    private @Nullable PublishOutcome delay(Publication publication, @Nullable Receipt receipt) {
+        String invalid = delays.rejection(publication.message().topic());
+        if (invalid != null) {
+            return new Invalid(invalid);
         }
         shardDelivery.delay(publication, receipt);
         return null;
@@ -154,23 +159,23 @@ public final class Router implements MessageRouter, ShardRouter {
      * Matched once the shard has it: who subscribes meanwhile is among the matching, or finds it
      * retained.
      */
-    private @Nullable ReasonCode publishRetained(
+    private @Nullable PublishOutcome publishRetained(
             Publication publication, SharedSelection selection, @Nullable Receipt receipt) {
         PublishReceipt whole = receipt == null ? null : new PublishReceipt(receipt);
         shardDelivery.retain(publication, whole);
         Match match = trie.match(publication.message().topic());
         Receipt share = whole == null ? null : whole.share();
-        ReasonCode outcome = deliver(publication, match, selection, share);
+        PublishOutcome outcome = deliver(publication, match, selection, share);
         if (whole != null) {
             if (outcome != null) {
-                whole.done(ReasonCode.SUCCESS);
+                whole.done(STORED);
             }
             whole.seal();
         }
         return null;
     }
 
-    private @Nullable ReasonCode deliver(
+    private @Nullable PublishOutcome deliver(
             Publication publication,
             Match match,
             SharedSelection selection,
@@ -192,9 +197,7 @@ public final class Router implements MessageRouter, ShardRouter {
             deliver(publication, deliveryLoops, members, chosen, receipt);
             return null;
         }
-        return match.isEmpty() && selection.isEmpty()
-                ? ReasonCode.NO_MATCHING_SUBSCRIBERS
-                : ReasonCode.SUCCESS;
+        return match.isEmpty() && selection.isEmpty() ? NO_SUBSCRIBERS : STORED;
     }
 
     @Override
@@ -204,7 +207,7 @@ public final class Router implements MessageRouter, ShardRouter {
 
     @Override
     public void publish(Publication publication, SharedSelection selection, Receipt receipt) {
-        ReasonCode outcome = route(publication, null, selection, receipt);
+        PublishOutcome outcome = route(publication, null, selection, receipt);
         if (outcome != null) {
             receipt.done(outcome);
         }
@@ -249,7 +252,7 @@ public final class Router implements MessageRouter, ShardRouter {
     public void give(Publication publication, SharedSelection selection, Receipt receipt) {
         List<SharedSelection.One> chosen = deliverToChosen(publication, selection);
         if (chosen.isEmpty()) {
-            receipt.done(ReasonCode.SUCCESS);
+            receipt.done(STORED);
         } else {
             deliver(publication, NO_LOOPS, List.of(), chosen, receipt);
         }
@@ -263,7 +266,7 @@ public final class Router implements MessageRouter, ShardRouter {
             Receipt receipt) {
         Target member = trie.pickFor(sharedFilter, null);
         if (member == null || deliverAtEventLoop(publication, member)) {
-            receipt.done(ReasonCode.SUCCESS);
+            receipt.done(STORED);
         } else {
             deliver(publication, NO_LOOPS, List.of(member), List.of(), receipt);
         }

@@ -5,7 +5,7 @@ import io.carillon.config.CarillonConfig;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.FeatureLevel;
-import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.SinkQueues;
 import io.carillon.shard.api.Publication;
 import io.carillon.sink.SinkHost;
@@ -66,9 +66,9 @@ record SinkHostAdapter(
     }
 
     @Override
-    public CompletableFuture<ReasonCode> publish(Publication publication) {
-        CompletableFuture<ReasonCode> stored = new CompletableFuture<>();
-        ReasonCode outcome =
+    public CompletableFuture<PublishOutcome> publish(Publication publication) {
+        CompletableFuture<PublishOutcome> stored = new CompletableFuture<>();
+        PublishOutcome outcome =
                 router.publish(
                         publication, trie.match(publication.message().topic()), stored::complete);
         return outcome == null ? stored : CompletableFuture.completedFuture(outcome);

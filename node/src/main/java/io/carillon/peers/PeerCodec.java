@@ -6,6 +6,7 @@ import io.carillon.cluster.ShardId;
 import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.peers.PeerMessage.AllStored;
 import io.carillon.peers.PeerMessage.AskRetained;
@@ -18,6 +19,10 @@ import io.carillon.record.Author;
 import io.carillon.record.MessageFields;
 import io.carillon.record.Principal;
 import io.carillon.record.RetainedRow;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.session.PublishOutcome.Rejected;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,6 +37,18 @@ public final class PeerCodec {
     private static final int RETAINED_ROWS = 13;
     private static final int ALL_STORED = 14;
     static final int PUBLISHINGS = 15;
+    private static final int STORED_DETAILED = 60;
+
+    /** A reason's position is its code. */
+    private static final List<Reason> REASONS =
+            List.of(
+                    Reason.SINK_FULL,
+                    Reason.WORK_QUEUE_FULL,
+                    Reason.OVER_QUOTA,
+                    Reason.DISK_FULL,
+                    Reason.OVERLOADED,
+                    Reason.UNAVAILABLE,
+                    Reason.NOT_SENT);
 
     private static final int SMALL_BYTES = 64;
 
@@ -50,8 +67,7 @@ public final class PeerCodec {
                 all.forEach(batch::add);
                 return batch.toBytes();
             }
-            case Stored(long receipt, var outcome, var elsewhere) ->
-                    put(out.putByte(STORED).putNumber(receipt).putByte(outcome.value()), elsewhere);
+            case Stored stored -> put(out, stored);
             case AllStored(var receipts) -> putAscending(out.putByte(ALL_STORED), receipts);
             case AskRetained(var filter, var shards, var after) ->
                     put(out.putByte(ASK_RETAINED).putText(filter).putOptionalText(after), shards);
@@ -82,16 +98,37 @@ public final class PeerCodec {
         return switch (kind) {
             case PUBLISHING -> PublishingFields.get(in);
             case PUBLISHINGS -> PublishingBatch.get(in);
-            case STORED ->
-                    new Stored(
-                            in.getNumber(),
-                            PacketFields.getReason(in),
-                            getShards(in, Part.TRANSIENTS));
+            case STORED, STORED_DETAILED -> getStored(in, kind == STORED_DETAILED);
             case ALL_STORED -> new AllStored(getAscending(in));
             case ASK_RETAINED -> getAskRetained(in);
             case RETAINED_ROWS -> getRetainedRows(in);
             default -> SessionFields.get(kind, in);
         };
+    }
+
+    private static void put(FieldWriter out, Stored stored) {
+        PublishOutcome outcome = stored.outcome();
+        out.putByte(stored.detailed() ? STORED_DETAILED : STORED)
+                .putNumber(stored.receipt())
+                .putByte(OutcomeCodes.peer(outcome).value());
+        put(out, stored.elsewhere());
+        if (stored.detailed()) {
+            out.putNumber(outcome instanceof Rejected it ? REASONS.indexOf(it.reason()) + 1 : 0)
+                    .putOptionalText(outcome.cause());
+        }
+    }
+
+    private static Stored getStored(FieldReader in, boolean detailed) throws UnreadableMessage {
+        long receipt = in.getNumber();
+        ReasonCode code = PacketFields.getReason(in);
+        List<Integer> elsewhere = getShards(in, Part.TRANSIENTS);
+        int reason = detailed ? in.getInt(0, REASONS.size()) : 0;
+        String cause = detailed ? in.getOptionalText() : null;
+        PublishOutcome outcome =
+                reason == 0 || cause == null
+                        ? OutcomeCodes.ofPeer(code, cause)
+                        : REASONS.get(reason - 1).because(cause);
+        return new Stored(receipt, outcome, elsewhere, detailed);
     }
 
     private static AskRetained getAskRetained(FieldReader in) {

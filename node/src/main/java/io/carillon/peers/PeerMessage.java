@@ -1,8 +1,8 @@
 package io.carillon.peers;
 
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.RetainedRow;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardMessage;
 import java.util.List;
@@ -83,8 +83,9 @@ public sealed interface PeerMessage
      * @param outcome the worst of all parts
      * @param elsewhere the shards that the node does not lead, or {@link Part#TRANSIENTS} if
      *     something before it is missing: theirs did not become anything
+     * @param detailed whether reason and cause are sent, which needs feature level 3
      */
-    record Stored(long receipt, ReasonCode outcome, List<Integer> elsewhere)
+    record Stored(long receipt, PublishOutcome outcome, List<Integer> elsewhere, boolean detailed)
             implements PeerMessage {
         public Stored {
             elsewhere = List.copyOf(elsewhere);

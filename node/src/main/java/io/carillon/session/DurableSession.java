@@ -6,7 +6,6 @@ import io.carillon.mqtt.packet.Pubcomp;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.InboundRow;
 import io.carillon.record.RefusalRow;
@@ -183,7 +182,7 @@ public final class DurableSession {
     }
 
     /** The message of an exchange is stored, or refused. */
-    public void routed(Inbound.Exchange exchange, ReasonCode outcome, Effects effects) {
+    public void routed(Inbound.Exchange exchange, PublishOutcome outcome, Effects effects) {
         inbound.routed(exchange, outcome, effects);
     }
 

@@ -6,12 +6,14 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.record.InboundRow;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.RefusalRow;
 import io.carillon.record.SelectedMember;
 import io.carillon.record.ShardRecord.InboundCompleted;
 import io.carillon.record.ShardRecord.InboundReceived;
+import io.carillon.session.PublishOutcome.Dropped;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * same number and stored once.
  */
 public final class Inbound {
-    /** The outcome of routing when a sink's queue is full. */
-    public static final ReasonCode SINK_FULL = ReasonCode.SERVER_BUSY;
 
     private final long session;
     private final Map<Integer, Exchange> exchanges = new HashMap<>();
@@ -52,7 +52,7 @@ public final class Inbound {
         private final int packetId;
         private final PublishSequence sequence;
         private final List<SelectedMember> picks;
-        private @Nullable ReasonCode outcome;
+        private @Nullable PublishOutcome outcome;
         private boolean waiting;
         private boolean restored;
         private boolean retry;
@@ -203,7 +203,8 @@ public final class Inbound {
                         new PublishSequence(session, row.number(), true),
                         List.of());
         exchange.retry = true;
-        exchange.outcome = row.sinkFull() ? null : ReasonCode.QUOTA_EXCEEDED;
+        exchange.outcome =
+                row.sinkFull() ? null : new Dropped("a full queue dropped its first transmission");
         open(exchange);
         return exchange;
     }
@@ -242,7 +243,7 @@ public final class Inbound {
      * The message of an exchange is stored wherever it must be, or is refused. Answers leave in the
      * order of the PUBLISHes [MQTT-4.6.0-3].
      */
-    void routed(Exchange exchange, ReasonCode outcome, Effects effects) {
+    void routed(Exchange exchange, PublishOutcome outcome, Effects effects) {
         exchange.outcome = outcome;
         answer(effects);
     }
@@ -250,17 +251,23 @@ public final class Inbound {
     private void answer(Effects effects) {
         while (!unanswered.isEmpty()) {
             Exchange first = unanswered.element();
-            ReasonCode answer = first.outcome;
+            PublishOutcome answer = first.outcome;
             if (answer == null) {
                 return;
             }
             unanswered.remove();
             first.waiting = false;
-            if (answer.isError() && first.equals(exchanges.get(first.packetId))) {
+            if (!answer.isSuccess() && first.equals(exchanges.get(first.packetId))) {
                 fail(first, answer, effects);
             }
             first.message = null;
-            effects.sendAfterCommit(new Pubrec(first.packetId, answer)); // [MQTT-4.3.3-8]
+            // [MQTT-4.3.3-8]
+            effects.sendAfterCommit(
+                    new Pubrec(
+                            first.packetId,
+                            OutcomeCodes.mqtt5(answer, true),
+                            answer.cause(),
+                            UserProperties.NONE));
         }
     }
 
@@ -269,12 +276,12 @@ public final class Inbound {
      * record of what it missed, and a later number would make the retransmission look like a
      * duplicate.
      */
-    private void fail(Exchange exchange, ReasonCode error, Effects effects) {
+    private void fail(Exchange exchange, PublishOutcome error, Effects effects) {
         close(exchange.packetId);
         if (exchange.retry) {
             return;
         }
-        if (error != SINK_FULL && error != ReasonCode.QUOTA_EXCEEDED) {
+        if (!error.isRecorded(false) && !(error instanceof Dropped)) {
             effects.append(new InboundCompleted(session, exchange.packetId));
             return;
         }
@@ -283,7 +290,7 @@ public final class Inbound {
                         exchange.sequence.number(),
                         RefusedPublishes.fingerprint(Objects.requireNonNull(exchange.message)),
                         exchange.receivedMillis,
-                        error == SINK_FULL);
+                        error.needsRetry());
         refused().add(exchange.packetId, row, effects);
     }
 

@@ -13,6 +13,7 @@ import io.carillon.mqtt.packet.Unsubscribe;
 import io.carillon.record.Queued;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Inbound;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.ClientChannel;
 import io.carillon.shard.api.Publication;
@@ -241,15 +242,8 @@ final class ClientCommands {
                         shard.settings().needsPrincipal(topic(packet), packet.retain())
                                 ? client.principal
                                 : null);
-        boolean delayed = shard.settings().features().delayed().appliesTo(topic(packet));
-        Receipt receipt =
-                shard.receipt(
-                        outcome ->
-                                routed(
-                                        client,
-                                        session,
-                                        exchange,
-                                        delayed ? Receipt.quotaAsFailure(outcome) : outcome));
+
+        Receipt receipt = shard.receipt(outcome -> routed(client, session, exchange, outcome));
         Runnable route =
                 exchange.isRetry()
                         ? () -> shard.publisher().get().retry(publication, receipt)
@@ -270,7 +264,10 @@ final class ClientCommands {
     }
 
     private void routed(
-            Client client, DurableSession session, Inbound.Exchange exchange, ReasonCode outcome) {
+            Client client,
+            DurableSession session,
+            Inbound.Exchange exchange,
+            PublishOutcome outcome) {
         if (!session.ended()) {
             ClientEffects effects = new ClientEffects(shard, client);
             session.routed(exchange, outcome, effects);

@@ -1,9 +1,10 @@
 package io.carillon.shard;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Queued;
@@ -11,6 +12,8 @@ import io.carillon.record.RetainedRow;
 import io.carillon.record.SessionRow;
 import io.carillon.session.DurableSession;
 import io.carillon.session.Outbox;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.session.SessionBytes;
 import io.carillon.shard.api.ImportOutcome;
 import io.carillon.shard.api.Publication;
@@ -68,7 +71,7 @@ final class LeaderImports {
             retaining.retain(
                     publication,
                     reason -> {
-                        if (reason == ReasonCode.USE_ANOTHER_SERVER) {
+                        if (reason == NOT_LEADER) {
                             done.completeExceptionally(new NotLeader(shard.number()));
                         } else {
                             done.complete(outcome(reason));
@@ -77,12 +80,12 @@ final class LeaderImports {
         }
     }
 
-    private ImportOutcome outcome(ReasonCode reason) {
-        if (reason == ReasonCode.QUOTA_EXCEEDED) {
+    private ImportOutcome outcome(PublishOutcome reason) {
+        if (reason instanceof Dropped) {
             return new ImportOutcome.Refused(
                     "there are too many: raise mqtt.retained.maxMessages or mqtt.retained.maxBytes");
         }
-        return reason.isError()
+        return !reason.isSuccess()
                 ? new ImportOutcome.Refused(
                         Objects.requireNonNullElse(queueing.obstacle(), "it could not be stored"))
                 : new ImportOutcome.Stored();
@@ -278,7 +281,7 @@ final class LeaderImports {
                 then,
                 () ->
                         done.completeExceptionally(
-                                journal.failure() == ReasonCode.USE_ANOTHER_SERVER
+                                journal.isLost()
                                         ? new NotLeader(shard.number())
                                         : new ShardStopped(journal.refusal())));
     }

@@ -1,5 +1,8 @@
 package io.carillon.shard;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
@@ -299,7 +302,7 @@ final class Leadership {
         if (WorkQueueSpec.isWorker(clientId)) {
             workQueues.execute(clientId, attachment, command);
             if (receipt != null) {
-                receipt.done(ReasonCode.SUCCESS);
+                receipt.done(STORED);
             }
             return;
         }
@@ -333,7 +336,7 @@ final class Leadership {
         try {
             attachments.detach(clientId, attachment, end);
             if (receipt != null) {
-                journal.whenDurable(() -> receipt.done(ReasonCode.SUCCESS), () -> fail(receipt));
+                journal.whenDurable(() -> receipt.done(STORED), () -> fail(receipt));
             }
         } catch (RuntimeException e) {
             logUnexpected(e);
@@ -365,7 +368,7 @@ final class Leadership {
 
     /** True if another node leads, or will: the connection stays and is sent there. */
     boolean isLost() {
-        return journal.failure() == ReasonCode.USE_ANOTHER_SERVER;
+        return journal.isLost();
     }
 
     // The router's side; each on the shard's loop.
@@ -398,7 +401,7 @@ final class Leadership {
         switch (sequenceCheck.take(order)) {
             // What comes again is known by its number, unless it was sent back.
             case NEXT, TAKEN -> taken(shardMessage, sequenceCheck.watched(order, receipt));
-            case BEHIND_A_GAP -> receipt.done(ReasonCode.USE_ANOTHER_SERVER);
+            case BEHIND_A_GAP -> receipt.done(NOT_LEADER);
         }
     }
 
@@ -416,7 +419,7 @@ final class Leadership {
                 if (!stalePublishFilter.isStale(publication)) {
                     match(publication, receipt);
                 } else if (receipt != null) {
-                    receipt.done(ReasonCode.SESSION_TAKEN_OVER);
+                    receipt.done(StalePublishFilter.SUPERSEDED);
                 }
             }
             case ShardMessage.Purpose.Member(String text, long _) -> {
@@ -437,7 +440,7 @@ final class Leadership {
         if (targets.size() > 0) {
             enqueue(publication, targets, receipt);
         } else if (receipt != null) {
-            receipt.done(ReasonCode.SUCCESS); // nobody wants it any more
+            receipt.done(STORED); // nobody wants it any more
         }
     }
 

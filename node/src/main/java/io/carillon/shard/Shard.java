@@ -1,11 +1,12 @@
 package io.carillon.shard;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+
 import io.carillon.cluster.Epoch;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.KeyRange;
 import io.carillon.cluster.replication.ShardMachine;
 import io.carillon.loop.Slices;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.ShardRecord;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedPage;
@@ -312,7 +313,7 @@ final class Shard implements ShardMachine<ShardRecord> {
                     if (leadership != null) {
                         ifLeader.accept(leadership);
                     } else if (receipt != null) {
-                        receipt.done(ReasonCode.USE_ANOTHER_SERVER);
+                        receipt.done(NOT_LEADER);
                     }
                 });
     }

@@ -281,8 +281,8 @@ public final class Shards implements SessionOwner, RetainedSource {
     /**
      * The same, with an answer to a {@link SessionCommand.Detach}.
      *
-     * @param receipt told when the end is durable, or {@code USE_ANOTHER_SERVER} if the next leader
-     *     has to hear of it
+     * @param receipt told when the end is durable, or {@code NOT_LEADER} if the next leader has to
+     *     hear of it
      */
     public void execute(
             String clientId, long attachment, SessionCommand command, @Nullable Receipt receipt) {
@@ -305,8 +305,8 @@ public final class Shards implements SessionOwner, RetainedSource {
     /**
      * Gives a publication to one shard, in the order of the calls of one thread.
      *
-     * @param receipt told when it is stored, or {@link ReasonCode#USE_ANOTHER_SERVER} if it is not
-     *     taken here and now; null if nobody waits
+     * @param receipt told when it is stored, or {@code NOT_LEADER} if it is not taken here and now;
+     *     null if nobody waits
      */
     public void give(int number, ShardMessage shardMessage, @Nullable Receipt receipt) {
         if (receipt == null && shards[number].inbox().isFull()) {

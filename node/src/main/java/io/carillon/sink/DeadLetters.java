@@ -7,11 +7,11 @@ import io.carillon.config.sink.WhenFull;
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.record.Queued;
 import io.carillon.record.RejectedMessage;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.DeadLetterQueues;
 import io.carillon.shard.DeadLetterQueues.Move;
 import io.carillon.shard.api.DeadLetterCount;
@@ -121,9 +121,9 @@ final class DeadLetters {
                         QoS.AT_LEAST_ONCE,
                         false,
                         SinkSession.PREFIX + sink.name());
-        ReasonCode outcome = await(sink.host().publish(letter));
+        PublishOutcome outcome = await(sink.host().publish(letter));
         // A subscriber's full queue is that subscriber's loss.
-        if (outcome.isError() && outcome != ReasonCode.QUOTA_EXCEEDED) {
+        if (outcome.needsRetry()) {
             throw new IOException(
                     "a dead letter can't be published to " + topic.get() + " now: " + outcome);
         }

@@ -2,7 +2,7 @@ package io.carillon.sink;
 
 import io.carillon.loop.AnyThread;
 import io.carillon.metadata.FeatureLevel;
-import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public interface SinkHost {
     FeatureLevel features();
 
     /** Routes a message of the broker's own; completes once it is stored, or can't be. */
-    CompletableFuture<ReasonCode> publish(Publication publication);
+    CompletableFuture<PublishOutcome> publish(Publication publication);
 
     /**
      * The queues that other nodes lead, by their client ids, each with the number of its sink's

@@ -3,6 +3,7 @@ package io.carillon.net;
 import static io.carillon.net.TestClient.connect;
 import static io.carillon.net.TestClient.properties;
 import static io.carillon.net.TestClient.publish;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -97,7 +98,7 @@ final class DisconnectTest {
         client.send(sent).lose();
         assertTrue(broker.router.published.size() < 1_000);
         for (int i = 0; i < 1_000; i++) {
-            broker.router.receipts.get(i).done(ReasonCode.SUCCESS);
+            broker.router.receipts.get(i).done(STORED);
             broker.settle();
         }
         assertEquals(1_000, broker.router.published.size());

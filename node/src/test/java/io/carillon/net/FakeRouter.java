@@ -1,9 +1,12 @@
 package io.carillon.net;
 
+import static io.carillon.session.PublishOutcome.NoSubscribers.NO_SUBSCRIBERS;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.delivery.MessageRouter;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.net.loop.EventLoopDeliveries;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.topic.LoopTargets;
@@ -34,7 +37,7 @@ final class FakeRouter implements MessageRouter {
     }
 
     @Override
-    public ReasonCode publish(Publication publication, Match match, Receipt receipt) {
+    public PublishOutcome publish(Publication publication, Match match, Receipt receipt) {
         if (failing) {
             throw new IllegalStateException("as the test wants it");
         }
@@ -52,7 +55,7 @@ final class FakeRouter implements MessageRouter {
             receipts.add(receipt);
             return null;
         }
-        return match.isEmpty() ? ReasonCode.NO_MATCHING_SUBSCRIBERS : ReasonCode.SUCCESS;
+        return match.isEmpty() ? NO_SUBSCRIBERS : STORED;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.carillon.net;
 import static io.carillon.net.TestClient.connect;
 import static io.carillon.net.TestClient.properties;
 import static io.carillon.net.TestClient.publish;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,6 +31,9 @@ import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.connection.PublishRate;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.publish.BridgeProperty;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.session.PublishOutcome.Reason;
 import io.netty.buffer.Unpooled;
 import java.util.HexFormat;
 import java.util.List;
@@ -153,10 +157,10 @@ final class PublishTest {
                 publish("a", "1", QoS.AT_LEAST_ONCE, 1),
                 publish("a", "2", QoS.EXACTLY_ONCE, 2),
                 publish("a", "3", QoS.AT_LEAST_ONCE, 3));
-        broker.router.receipts.get(2).done(ReasonCode.SUCCESS);
-        broker.router.receipts.get(1).done(ReasonCode.SUCCESS);
+        broker.router.receipts.get(2).done(STORED);
+        broker.router.receipts.get(1).done(STORED);
         writer.expectNothing();
-        broker.router.receipts.get(0).done(ReasonCode.SUCCESS);
+        broker.router.receipts.get(0).done(STORED);
         writer.expect(new Puback(1)).expect(new Pubrec(2)).expect(new Puback(3));
     }
 
@@ -168,9 +172,18 @@ final class PublishTest {
         broker.router.held = true;
         TestClient writer = broker.open().in(version, "w");
         writer.send(publish("a", "1", QoS.AT_LEAST_ONCE, 1));
-        broker.router.receipts.getFirst().done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+        broker.router
+                .receipts
+                .getFirst()
+                .done(Reason.UNAVAILABLE.because("storage is unavailable"));
         if (version == MqttVersion.V5) {
-            writer.expect(new Puback(1, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR)).expectOpen();
+            writer.expect(
+                            new Puback(
+                                    1,
+                                    ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
+                                    "storage is unavailable",
+                                    UserProperties.NONE))
+                    .expectOpen();
         } else {
             writer.expectClosed();
         }
@@ -181,10 +194,10 @@ final class PublishTest {
     void tellsOfAFullDisk() {
         TestBroker broker = new TestBroker();
         broker.router.held = true;
-        broker.sessions.fullDisk = "the disk has no room";
+        PublishOutcome full = Reason.DISK_FULL.because("the disk has no room");
         TestClient writer = broker.open().in(MqttVersion.V5, "w");
         writer.send(publish("a", "1", QoS.AT_LEAST_ONCE, 1));
-        broker.router.receipts.getFirst().done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+        broker.router.receipts.getFirst().done(full);
         writer.expect(refusal(ReasonCode.QUOTA_EXCEEDED)).expectOpen();
 
         TestClient bridge = broker.open().in(MqttVersion.V5, "b");
@@ -196,7 +209,7 @@ final class PublishTest {
                         new ForwardedProperties(false, null, null, null, mark).encode(),
                         Message.NEVER);
         bridge.send(new Publish(passed, QoS.AT_LEAST_ONCE, false, false, 1));
-        broker.router.receipts.getLast().done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+        broker.router.receipts.getLast().done(full);
         bridge.expect(refusal(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR)).expectOpen();
     }
 
@@ -212,9 +225,14 @@ final class PublishTest {
         broker.router.held = true;
         TestClient writer = broker.open().in(version, "w");
         writer.send(publish("a", "1", QoS.AT_LEAST_ONCE, 1));
-        broker.router.receipts.getFirst().done(ReasonCode.QUOTA_EXCEEDED);
+        broker.router.receipts.getFirst().done(new Dropped("full"));
         boolean told = version == MqttVersion.V5;
-        writer.expect(new Puback(1, told ? ReasonCode.QUOTA_EXCEEDED : ReasonCode.SUCCESS))
+        writer.expect(
+                        new Puback(
+                                1,
+                                told ? ReasonCode.QUOTA_EXCEEDED : ReasonCode.SUCCESS,
+                                told ? "full" : null,
+                                UserProperties.NONE))
                 .expectOpen();
     }
 
@@ -246,7 +264,7 @@ final class PublishTest {
         TestClient writer = broker.open().in(MqttVersion.V3_1_1, "w");
         Publish first = publish("a", "x", QoS.EXACTLY_ONCE, 5);
         writer.send(first, first).expectNothing();
-        broker.router.receipts.getFirst().done(ReasonCode.SUCCESS);
+        broker.router.receipts.getFirst().done(STORED);
         writer.expect(new Pubrec(5)).expectNothing();
         assertEquals(1, broker.router.published.size());
     }
@@ -333,7 +351,7 @@ final class PublishTest {
         writer.send(
                 publish("a", "1", QoS.AT_LEAST_ONCE, 1), publish("a", "2", QoS.AT_LEAST_ONCE, 2));
         writer.expectOpen();
-        broker.router.receipts.getFirst().done(ReasonCode.SUCCESS);
+        broker.router.receipts.getFirst().done(STORED);
         writer.expect(new Puback(1));
         writer.send(publish("a", "3", QoS.EXACTLY_ONCE, 3)).expectOpen();
         writer.send(publish("a", "4", QoS.AT_LEAST_ONCE, 4));
@@ -370,7 +388,7 @@ final class PublishTest {
         assertEquals(2, broker.router.receipts.size());
         assertFalse(writer.channel().config().isAutoRead());
         for (int i = 0; i < many.length; i++) {
-            broker.router.receipts.get(i).done(ReasonCode.SUCCESS);
+            broker.router.receipts.get(i).done(STORED);
             writer.expect(new Puback(i + 1));
         }
         assertTrue(writer.channel().config().isAutoRead());

@@ -29,6 +29,9 @@ import io.carillon.mqtt.packet.Will;
 import io.carillon.record.DisconnectReason;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.Publication;
@@ -174,7 +177,16 @@ final class PeerCodecTest {
                                                 new PeerMessage.Part(
                                                         2, new Matching(), 0, 0, false))))),
                 new PeerMessage.Stored(
-                        8, ReasonCode.SUCCESS, List.of(3, PeerMessage.Part.TRANSIENTS)),
+                        8,
+                        OutcomeCodes.ofPeer(ReasonCode.SUCCESS, null),
+                        List.of(3, PeerMessage.Part.TRANSIENTS),
+                        false),
+                new PeerMessage.Stored(
+                        8,
+                        Reason.WORK_QUEUE_FULL.because("work queue q is full"),
+                        List.of(3, PeerMessage.Part.TRANSIENTS),
+                        true),
+                new PeerMessage.Stored(8, new Dropped("full"), List.of(), true),
                 new PeerMessage.AllStored(List.of(70_000L, 70_001L, 69_000L)),
                 new PeerMessage.AskRetained("a/#", List.of(3, 0), "a/b"),
                 new PeerMessage.RetainedRows(List.of(), List.of(), null));

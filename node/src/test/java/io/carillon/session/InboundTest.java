@@ -28,7 +28,7 @@ class InboundTest {
     }
 
     private List<String> routed(Exchange exchange, ReasonCode outcome) {
-        bench.session.routed(exchange, outcome, bench);
+        bench.session.routed(exchange, OutcomeCodes.ofPeer(outcome, null), bench);
         return bench.take();
     }
 
@@ -165,12 +165,12 @@ class InboundTest {
 
     @Test
     void aRefusalOutlivesRetransmissionsAndExpiresWithLaterNewMessages() {
-        routed(publish(1, false), Inbound.SINK_FULL);
+        routed(publish(1, false), ReasonCode.SERVER_BUSY);
         bench.nowMillis += RefusedPublishes.SETTLED_MILLIS;
         routed(publish(2, true), ReasonCode.SUCCESS);
         Exchange retry = publish(1, true);
         assertEquals(1, retry.sequence().number());
-        routed(retry, Inbound.SINK_FULL);
+        routed(retry, ReasonCode.SERVER_BUSY);
         publish(3, false);
         assertEquals(1, bench.refusals.size());
 

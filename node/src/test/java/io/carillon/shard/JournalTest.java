@@ -10,6 +10,7 @@ import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.ShardRecord.OriginForgotten;
+import io.carillon.session.OutcomeCodes;
 import io.carillon.shard.store.Journal;
 import io.carillon.shard.store.ShardStopped;
 import io.carillon.timing.Durations;
@@ -41,6 +42,6 @@ final class JournalTest {
                         clustered,
                         new Durations());
         assertThrows(ShardStopped.class, () -> journal.append(new OriginForgotten(1, null)));
-        assertEquals(told, journal.failure());
+        assertEquals(told, OutcomeCodes.peer(journal.failure()));
     }
 }

@@ -1,5 +1,6 @@
 package io.carillon.shard;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,6 +22,7 @@ import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.publish.NoPublisher;
 import io.carillon.record.Principal;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.OutcomeCodes;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SubscribeCommand;
 import io.carillon.shard.api.AttachRequest;
@@ -34,6 +36,7 @@ import io.carillon.shard.api.RouteAnnouncer;
 import io.carillon.shard.api.SessionImport;
 import io.carillon.shard.api.ShardMessage;
 import io.carillon.shard.api.ShardMetrics;
+import io.carillon.shard.queue.StalePublishFilter;
 import io.carillon.shard.store.Keys;
 import io.carillon.shard.store.Spaces;
 import io.carillon.storage.Batch;
@@ -98,7 +101,7 @@ class LeadershipChangeTest {
         public void redispatch(
                 Publication publication, TopicFilter filter, String leaving, Receipt receipt) {
             got++;
-            receipt.done(ReasonCode.SUCCESS);
+            receipt.done(STORED);
         }
     }
 
@@ -433,7 +436,7 @@ class LeadershipChangeTest {
         others.answer();
         run();
         assertEquals(ReasonCode.SUCCESS, give("new", 1, 8));
-        assertEquals(ReasonCode.SESSION_TAKEN_OVER, give("old", 2, 7));
+        assertEquals(OutcomeCodes.peer(StalePublishFilter.SUPERSEDED), give("old", 2, 7));
         assertEquals(ReasonCode.SUCCESS, give("newer", 3, 8));
         assertEquals(2, anna.sent.stream().filter(Publish.class::isInstance).count());
     }

@@ -8,6 +8,8 @@ import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.SessionCommand.Packets;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -84,8 +86,9 @@ final class ModelPublisher {
                             packetId);
             node.shards.execute(id, channel.attachment(), new Packets(List.of(packet)));
         } else {
-            Receipt receipt = outcome -> acknowledged(channel, packetId, sent, outcome);
-            ReasonCode outcome =
+            Receipt receipt =
+                    outcome -> acknowledged(channel, packetId, sent, OutcomeCodes.peer(outcome));
+            PublishOutcome outcome =
                     node.router.publish(
                             publication, node.trie.match(publication.message().topic()), receipt);
             if (outcome != null) {

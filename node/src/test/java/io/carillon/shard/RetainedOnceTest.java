@@ -6,6 +6,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.OutcomeCodes;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.ShardSettings;
@@ -75,7 +76,7 @@ class RetainedOnceTest {
                         "p",
                         attachment,
                         sequence),
-                outcomes::add);
+                outcome -> outcomes.add(OutcomeCodes.peer(outcome)));
         node.run();
     }
 

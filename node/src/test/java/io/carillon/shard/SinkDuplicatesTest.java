@@ -10,7 +10,6 @@ import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.PublishSequence;
-import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SinkSession;
 import io.carillon.shard.store.Spaces;
 import java.util.List;
@@ -62,7 +61,7 @@ class SinkDuplicatesTest {
         startWithAFullSink(shards);
         for (int attempt = 0; attempt < 3; attempt++) {
             assertEquals(
-                    List.of("pubrec #1 SERVER_BUSY", "pubrec #2"),
+                    List.of("pubrec #1 IMPLEMENTATION_SPECIFIC_ERROR", "pubrec #2"),
                     reconnectAndSend(
                             publish(1, "a", "x", attempt > 0), publish(2, "b", "y", attempt > 0)));
             if (crashes) {
@@ -109,7 +108,7 @@ class SinkDuplicatesTest {
         }
         assertEquals(ReasonCode.SUCCESS, resend(count + 1, "b"));
         crash();
-        assertEquals(Receipt.SINK_FULL, resend(1, "a"));
+        assertEquals(ReasonCode.SERVER_BUSY, resend(1, "a"));
         drain(node, FULL);
         for (int number = 1; number <= count; number++) {
             assertEquals(ReasonCode.SUCCESS, resend(number, "a"));

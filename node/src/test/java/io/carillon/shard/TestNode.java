@@ -17,6 +17,8 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.ShardRecord;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.PublishRights;
@@ -240,7 +242,7 @@ final class TestNode {
 
     TestReceipt publish(Publication publication) {
         TestReceipt receipt = new TestReceipt();
-        ReasonCode outcome =
+        PublishOutcome outcome =
                 router.publish(publication, trie.match(publication.message().topic()), receipt);
         if (outcome != null) {
             receipt.done(outcome);
@@ -309,7 +311,8 @@ final class TestNode {
         private @Nullable ReasonCode outcome;
 
         @Override
-        public void done(ReasonCode result) {
+        public void done(PublishOutcome told) {
+            ReasonCode result = OutcomeCodes.peer(told);
             assertEquals(null, outcome, "a receipt is told once");
             outcome = result;
         }

@@ -1,5 +1,7 @@
 package io.carillon.jmh.subject;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Puback;
@@ -8,7 +10,6 @@ import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
 import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Principal;
 import io.carillon.record.Queued;
 import io.carillon.record.SessionRow;
@@ -71,7 +72,7 @@ public class DurableStep {
         if (exchange == null) {
             throw new IllegalStateException("the exchange before is not over");
         }
-        session.routed(exchange, ReasonCode.SUCCESS, shard);
+        session.routed(exchange, STORED, shard);
         session.acknowledge(new Pubrel(incoming.packetId()), shard);
         return shard.records();
     }

@@ -4,7 +4,7 @@ import io.carillon.delivery.Router;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.LiveMatch;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +37,10 @@ public class RouterStep {
     }
 
     @Benchmark
-    public @Nullable ReasonCode publish() {
+    public @Nullable PublishOutcome publish() {
         Publication publication =
                 new Publication(packet.message(), packet.qos(), packet.retain(), "publisher");
-        ReasonCode outcome = router.publish(publication, match.now(), null);
+        PublishOutcome outcome = router.publish(publication, match.now(), null);
         broker.endTurn();
         return outcome;
     }

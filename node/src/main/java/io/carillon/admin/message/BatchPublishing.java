@@ -7,7 +7,7 @@ import io.carillon.api.v1.PublishBatchRequest;
 import io.carillon.api.v1.PublishBatchResponse;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.api.v1.PublishResult;
-import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.PublishOutcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +50,7 @@ record BatchPublishing(Publishing publishing, Publishing.Permit permit) {
         }
     }
 
-    private PublishResult result(ReasonCode outcome, boolean matched) {
+    private PublishResult result(PublishOutcome outcome, boolean matched) {
         try {
             publishing.check(outcome);
             return PublishResult.newBuilder().setCode(Code.OK.name()).setMatched(matched).build();

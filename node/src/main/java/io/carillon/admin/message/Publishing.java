@@ -1,5 +1,7 @@
 package io.carillon.admin.message;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Await;
@@ -13,9 +15,16 @@ import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Denied;
+import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.session.PublishOutcome.Invalid;
+import io.carillon.session.PublishOutcome.NoSubscribers;
+import io.carillon.session.PublishOutcome.NotLeader;
+import io.carillon.session.PublishOutcome.Rejected;
+import io.carillon.session.PublishOutcome.Stored;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -23,6 +32,7 @@ import io.carillon.topic.Match;
 import io.carillon.topic.TopicTrie;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -65,20 +75,20 @@ public final class Publishing {
     }
 
     /** A message that has been routed but may not be stored yet. */
-    record Pending(boolean matched, CompletableFuture<ReasonCode> outcome) {}
+    record Pending(boolean matched, CompletableFuture<PublishOutcome> outcome) {}
 
     /** Validates and routes a message without waiting for the disk. */
     Pending start(PublishRequest request, Permit permit) throws Refused {
         Publication publication = permit.grant(message(request), qos(request), request.getRetain());
         Match match =
                 trie.match(shards.features().delayed().finalTopic(publication.message().topic()));
-        CompletableFuture<ReasonCode> stored = new CompletableFuture<>();
+        CompletableFuture<PublishOutcome> stored = new CompletableFuture<>();
         boolean awaited = publication.qos().acknowledged();
-        ReasonCode outcome =
+        PublishOutcome outcome =
                 router.publish(
                         publication, match, awaited ? Receipt.failingFast(stored::complete) : null);
         if (outcome != null || !awaited) {
-            stored.complete(outcome == null ? ReasonCode.SUCCESS : outcome);
+            stored.complete(outcome == null ? STORED : outcome);
         }
         return new Pending(!match.isEmpty(), stored);
     }
@@ -155,20 +165,28 @@ public final class Publishing {
     }
 
     /** Throws unless the outcome is a success. */
-    void check(ReasonCode outcome) throws Refused {
-        if (outcome == ReasonCode.QUOTA_EXCEEDED || outcome == Receipt.SINK_FULL) {
+    void check(PublishOutcome outcome) throws Refused {
+        Code code =
+                switch (outcome) {
+                    case Stored _, NoSubscribers _ -> Code.OK;
+                    case Dropped _ -> Code.RESOURCE_EXHAUSTED;
+                    case Invalid _ -> Code.INVALID_ARGUMENT;
+                    case Denied _ -> Code.PERMISSION_DENIED;
+                    case NotLeader _ -> Code.UNAVAILABLE;
+                    case Rejected rejected ->
+                            switch (rejected.reason()) {
+                                case SINK_FULL, OVER_QUOTA, DISK_FULL -> Code.RESOURCE_EXHAUSTED;
+                                case WORK_QUEUE_FULL, OVERLOADED, NOT_SENT, UNAVAILABLE ->
+                                        Code.UNAVAILABLE;
+                            };
+                };
+        if (code != Code.OK) {
             throw new Refused(
-                    Code.RESOURCE_EXHAUSTED,
-                    "a full queue rejected the message, or the limit of retained or delayed messages is reached; other"
-                            + " subscribers may have received it");
-        }
-        if (outcome.isError()) {
-            String fullDisk = shards.fullDisk();
-            throw new Refused(
-                    fullDisk == null ? Code.UNAVAILABLE : Code.RESOURCE_EXHAUSTED,
-                    "the message could not be stored everywhere ("
-                            + (fullDisk == null ? outcome : fullDisk)
-                            + "); some subscribers may have received it. Publish it again");
+                    code,
+                    "the message could not be stored everywhere (%s); other subscribers may have received it%s"
+                            .formatted(
+                                    Objects.requireNonNullElse(outcome.cause(), outcome),
+                                    outcome.needsRetry() ? ". Publish it again" : ""));
         }
     }
 }

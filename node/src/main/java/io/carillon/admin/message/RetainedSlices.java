@@ -10,9 +10,9 @@ import io.carillon.api.between.RetainedSlice;
 import io.carillon.api.v1.PrefixSize;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.RetainedRow;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ final class RetainedSlices {
         Map<String, Sum> sums = new HashMap<>();
         int told = Math.min(question.getLargest(), MESSAGES_MAX);
         PageOf<io.carillon.api.v1.Message> largest = new PageOf<>(LARGEST_FIRST, Math.max(1, told));
-        List<CompletableFuture<ReasonCode>> deletions = new ArrayList<>();
+        List<CompletableFuture<PublishOutcome>> deletions = new ArrayList<>();
         int prefixBytes = 0;
         int messages = 0;
         Topic last = null;
@@ -135,23 +135,23 @@ final class RetainedSlices {
     }
 
     /** Subscribers are not told. */
-    private CompletableFuture<ReasonCode> delete(Topic topic) {
-        CompletableFuture<ReasonCode> done = new CompletableFuture<>();
+    private CompletableFuture<PublishOutcome> delete(Topic topic) {
+        CompletableFuture<PublishOutcome> done = new CompletableFuture<>();
         shards.retain(
                 new Publication(Message.of(topic, EMPTY), QoS.AT_LEAST_ONCE, true, null),
                 done::complete);
         return done;
     }
 
-    private static void await(List<CompletableFuture<ReasonCode>> deletions) throws Refused {
-        for (CompletableFuture<ReasonCode> each : deletions) {
+    private static void await(List<CompletableFuture<PublishOutcome>> deletions) throws Refused {
+        for (CompletableFuture<PublishOutcome> each : deletions) {
             check(Await.answer(each));
         }
         deletions.clear();
     }
 
-    private static void check(ReasonCode outcome) throws Refused {
-        if (outcome.isError()) {
+    private static void check(PublishOutcome outcome) throws Refused {
+        if (!outcome.isSuccess()) {
             throw new Refused(
                     Code.UNAVAILABLE,
                     "the shard cannot persist the deletion (" + outcome + "); try again");

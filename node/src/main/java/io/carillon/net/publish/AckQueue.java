@@ -3,8 +3,8 @@ package io.carillon.net.publish;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.ThreadLoop;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.loop.EventLoopDelivery;
+import io.carillon.session.PublishOutcome;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Future;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class AckQueue {
     /** Writes what is due. On the event loop. */
     interface Sink {
-        void acknowledge(int packetId, QoS qos, ReasonCode outcome);
+        void acknowledge(int packetId, QoS qos, PublishOutcome outcome);
 
         /** An outcome has been missing for longer than it may. On the event loop. */
         void overdue();
@@ -50,7 +50,7 @@ final class AckQueue {
     }
 
     /** Acknowledges a PUBLISH whose outcome is known, as soon as those before it are. */
-    void answer(int packetId, QoS qos, ReasonCode outcome) {
+    void answer(int packetId, QoS qos, PublishOutcome outcome) {
         if (pending.isEmpty()) {
             sink.acknowledge(packetId, qos, outcome);
         } else {
@@ -151,7 +151,7 @@ final class AckQueue {
 
     private void drain() {
         for (PendingAck first = pending.peek(); first != null; first = pending.peek()) {
-            ReasonCode outcome = first.outcome();
+            PublishOutcome outcome = first.outcome();
             if (outcome == null) {
                 return;
             }

@@ -1,7 +1,7 @@
 package io.carillon.net.publish;
 
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Receipt;
 import org.jspecify.annotations.Nullable;
 
@@ -10,26 +10,19 @@ final class PendingAck implements Receipt {
     private final AckQueue queue;
     private final int packetId;
     private final QoS qos;
-    private final boolean droppable;
-    private volatile @Nullable ReasonCode outcome;
+
+    private volatile @Nullable PublishOutcome outcome;
 
     PendingAck(AckQueue queue, int packetId, QoS qos) {
-        this(queue, packetId, qos, true);
-    }
 
-    /**
-     * @param droppable whether an exceeded quota may be acknowledged to an MQTT 3.x client
-     */
-    PendingAck(AckQueue queue, int packetId, QoS qos, boolean droppable) {
-        this.droppable = droppable;
         this.queue = queue;
         this.packetId = packetId;
         this.qos = qos;
     }
 
     @Override
-    public void done(ReasonCode outcome) {
-        this.outcome = droppable ? outcome : Receipt.quotaAsFailure(outcome);
+    public void done(PublishOutcome outcome) {
+        this.outcome = outcome;
         queue.advance();
     }
 
@@ -52,7 +45,7 @@ final class PendingAck implements Receipt {
     }
 
     /** The outcome, or null while it is open. */
-    @Nullable ReasonCode outcome() {
+    @Nullable PublishOutcome outcome() {
         return outcome;
     }
 }

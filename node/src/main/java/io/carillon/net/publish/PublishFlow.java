@@ -1,5 +1,8 @@
 package io.carillon.net.publish;
 
+import static io.carillon.session.PublishOutcome.Denied.DENIED;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.delivery.PoisonTopics;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Packet;
@@ -20,7 +23,10 @@ import io.carillon.net.subscribe.DurableLink;
 import io.carillon.net.subscribe.SessionLink;
 import io.carillon.net.subscribe.TransientLink;
 import io.carillon.session.DropRecord;
+import io.carillon.session.OutcomeCodes;
 import io.carillon.session.ProtocolViolation;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Invalid;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.Match;
@@ -147,7 +153,7 @@ public final class PublishFlow implements AckQueue.Sink {
     /** A repeat is answered in its turn, and not published again [MQTT-4.3.3-10]. */
     private void repeated(int packetId) {
         if (!acks.isPending(packetId, QoS.EXACTLY_ONCE)) {
-            acks.answer(packetId, QoS.EXACTLY_ONCE, ReasonCode.SUCCESS);
+            acks.answer(packetId, QoS.EXACTLY_ONCE, STORED);
         }
     }
 
@@ -155,9 +161,9 @@ public final class PublishFlow implements AckQueue.Sink {
         if (isBridge == null) {
             isBridge = client.isV5() && BridgeProperty.isIn(packet.message().properties());
         }
-        boolean droppable = client.isV5() || !delays.appliesTo(packet.message().topic());
-        PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos(), droppable);
-        ReasonCode outcome = broker.router().publish(publication(packet), match(route), ack);
+
+        PendingAck ack = new PendingAck(acks, packet.packetId(), packet.qos());
+        PublishOutcome outcome = broker.router().publish(publication(packet), match(route), ack);
         if (outcome != null) {
             acks.answer(packet.packetId(), packet.qos(), outcome);
         } else {
@@ -191,7 +197,7 @@ public final class PublishFlow implements AckQueue.Sink {
         }
         if (packet.qos().acknowledged()) {
             quota.take();
-            acks.answer(packet.packetId(), packet.qos(), ReasonCode.TOPIC_NAME_INVALID);
+            acks.answer(packet.packetId(), packet.qos(), new Invalid(cause));
         }
     }
 
@@ -239,54 +245,47 @@ public final class PublishFlow implements AckQueue.Sink {
             return;
         }
         quota.take();
-        acks.answer(
-                packet.packetId(),
-                packet.qos(),
-                client.isV5() ? ReasonCode.NOT_AUTHORIZED : ReasonCode.SUCCESS);
+        acks.answer(packet.packetId(), packet.qos(), DENIED);
     }
 
     /** The message is stored and handed over wherever it must be, or will not be. */
     @Override
-    public void acknowledge(int packetId, QoS qos, ReasonCode outcome) {
+    public void acknowledge(int packetId, QoS qos, PublishOutcome outcome) {
         if (connection.isClosed()) {
             return;
         }
-        // 3.x has no negative acknowledgement. What a full queue refuses by its policy is counted
-        // as dropped there: closing would let one client that is away stop all publishers. What
-        // could not be stored is not acknowledged: the client sends it again when it is back.
-        boolean dropped = outcome == ReasonCode.QUOTA_EXCEEDED;
-        String noRoom = broker.sessions().noRoom(outcome);
-        if (outcome.isError() && !failureLogged) {
+        String cause = outcome.cause();
+        if (cause != null && !(outcome instanceof Invalid) && !failureLogged) {
             failureLogged = true;
             LOG.info(
                     "client {} at {}: its messages can't be stored ({}); logged once per connection",
                     client.id(),
                     connection.address(),
-                    noRoom == null ? outcome : noRoom);
+                    cause);
         }
-        if (outcome.isError() && !client.isV5() && !dropped) {
+        if (!client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
             connection.close(
-                    outcome,
+                    OutcomeCodes.mqtt5(outcome, true),
                     "message "
                             + packetId
                             + " could not be stored"
-                            + (noRoom == null ? "" : ": " + noRoom));
+                            + (cause == null ? "" : ": " + cause));
             return;
         }
-        ReasonCode reason = client.isV5() ? reasonFor(outcome) : ReasonCode.SUCCESS;
-        if (noRoom != null && !Boolean.TRUE.equals(isBridge)) {
-            reason = ReasonCode.QUOTA_EXCEEDED;
-        }
+        ReasonCode reason =
+                client.isV5()
+                        ? OutcomeCodes.mqtt5(outcome, Boolean.TRUE.equals(isBridge))
+                        : ReasonCode.SUCCESS;
         if (qos == QoS.AT_LEAST_ONCE) {
             // [MQTT-4.3.2-4] [MQTT3-4.3.2-2]
-            send(new Puback(packetId, reason, noRoom, UserProperties.NONE));
+            send(new Puback(packetId, reason, cause, UserProperties.NONE));
             return;
         }
         if (reason.isError() && session instanceof TransientLink link) {
             link.refuse(packetId);
         }
         // [MQTT-4.3.3-8] [MQTT3-4.3.3-2]
-        send(new Pubrec(packetId, reason, noRoom, UserProperties.NONE));
+        send(new Pubrec(packetId, reason, cause, UserProperties.NONE));
     }
 
     /**
@@ -299,23 +298,6 @@ public final class PublishFlow implements AckQueue.Sink {
                 ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
                 "a message was not stored within mqtt.publishTimeout"
                         + (fullDisk == null ? "" : ": " + fullDisk));
-    }
-
-    /** PUBACK and PUBREC have a reason code of their table [MQTT-3.4.2-1] [MQTT-3.5.2-1]. */
-    private static ReasonCode reasonFor(ReasonCode outcome) {
-        return switch (outcome) {
-            case SUCCESS,
-                    NO_MATCHING_SUBSCRIBERS,
-                    UNSPECIFIED_ERROR,
-                    IMPLEMENTATION_SPECIFIC_ERROR,
-                    NOT_AUTHORIZED,
-                    TOPIC_NAME_INVALID,
-                    PACKET_IDENTIFIER_IN_USE,
-                    QUOTA_EXCEEDED,
-                    PAYLOAD_FORMAT_INVALID ->
-                    outcome;
-            default -> ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
-        };
     }
 
     private void send(Packet packet) {

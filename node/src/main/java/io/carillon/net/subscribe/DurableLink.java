@@ -19,6 +19,8 @@ import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
 import io.carillon.session.DropRecord;
 import io.carillon.session.FailoverReplay;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.QueueLimits;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
@@ -28,6 +30,7 @@ import io.carillon.shard.api.SessionState;
 import io.carillon.shard.api.SharedSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The way to a durable session: packets go to its shard, one batch per turn. */
@@ -97,41 +100,37 @@ public final class DurableLink implements SessionLink, FailoverReplay.ToSession 
             }
             if (packet instanceof Publish publish) {
                 publish(publish);
-            } else if (packet instanceof Pubrec refusal && isUntold(refusal)) {
-                String noRoom = owner.noRoom(refusal.reason());
-                connection.close(
-                        refusal.reason(),
-                        "a QoS 2 message could not be stored"
-                                + (noRoom == null ? "" : ": " + noRoom));
-                return;
+            } else if (packet instanceof Pubrec rejection && rejection.reason().isError()) {
+                if (!rejected(rejection)) {
+                    return;
+                }
             } else if (packet instanceof Suback answer) {
                 SubscribeFlow.answered(connection, answer);
                 connection.subscribed(answer);
             } else {
-                connection.write(packet instanceof Pubrec answer ? explained(answer) : packet);
+                connection.write(packet);
                 quota.sent(packet);
             }
         }
         turnEnded();
     }
 
-    /** Says so if a disk or a sink without room is the reason. */
-    private Pubrec explained(Pubrec packet) {
-        String noRoom = owner.noRoom(packet.reason());
-        return noRoom == null
-                ? packet
-                : new Pubrec(
-                        packet.packetId(),
-                        ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR,
-                        noRoom,
-                        UserProperties.NONE);
-    }
-
-    /** True for a refusal that 3.x can't carry: the client would take the message for stored. */
-    private boolean isUntold(Pubrec packet) {
-        return packet.reason().isError()
-                && packet.reason() != ReasonCode.QUOTA_EXCEEDED
-                && !client.isV5();
+    /** Returns false if it has closed the connection. */
+    private boolean rejected(Pubrec packet) {
+        PublishOutcome outcome = OutcomeCodes.ofPeer(packet.reason(), packet.reasonString());
+        ReasonCode reason = OutcomeCodes.mqtt5(outcome, true);
+        if (!client.isV5() && !OutcomeCodes.mqtt3Acknowledges(outcome)) {
+            connection.close(
+                    reason,
+                    "a QoS 2 message could not be stored: "
+                            + Objects.requireNonNullElse(
+                                    outcome.cause(), "the leader is changing"));
+            return false;
+        }
+        connection.write(
+                new Pubrec(packet.packetId(), reason, outcome.cause(), UserProperties.NONE));
+        quota.sent(packet);
+        return true;
     }
 
     private void publish(Publish packet) {

@@ -6,7 +6,6 @@ import io.carillon.cluster.link.message.Message;
 import io.carillon.cluster.messaging.PeerMessageDispatcher;
 import io.carillon.cluster.messaging.PeerMessageType;
 import io.carillon.cluster.replication.raft.RaftLog;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.PeerCodec;
 import io.carillon.peers.PeerMessage;
 import io.carillon.peers.SessionMessage;
@@ -15,6 +14,8 @@ import io.carillon.peers.publish.PeerPublishReceiver;
 import io.carillon.peers.publish.PublishDispatcher;
 import io.carillon.peers.retained.RetainedAnswers;
 import io.carillon.peers.session.ClusterSessions;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.slf4j.Logger;
@@ -71,9 +72,13 @@ record PeerTrafficHandler(
         try {
             if (PeerCodec.decode(PeerMessageDispatcher.copy(body))
                     instanceof PeerMessage.Publishing publishing) {
-                ReasonCode refused = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
+                PublishOutcome refused =
+                        Reason.NOT_SENT.because(
+                                "node "
+                                        + to
+                                        + " cannot receive it; compare mqtt.maxPacketSize on all nodes");
                 dispatcher.received(
-                        new PeerMessage.Stored(publishing.receipt(), refused, List.of()));
+                        new PeerMessage.Stored(publishing.receipt(), refused, List.of(), true));
             }
         } catch (UnreadableMessage e) {
             LOG.error("dropped a message for node {}: {}", to, e.getMessage());

@@ -1,16 +1,19 @@
 package io.carillon.peers.publish;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.PeerMessage.AllStored;
 import io.carillon.peers.PeerMessage.Stored;
 import io.carillon.peers.Peers;
+import io.carillon.session.PublishOutcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /**
  * Answers the publications of other nodes: nearly always that all of them are stored, so that is
@@ -19,9 +22,11 @@ import java.util.Map;
 final class Answers {
     private final Loop loop;
     private final Peers peers;
+    private final BooleanSupplier detailed;
     private final Map<NodeId, List<Long>> stored = new HashMap<>();
 
-    Answers(Loop loop, Peers peers) {
+    Answers(Loop loop, Peers peers, BooleanSupplier detailed) {
+        this.detailed = detailed;
         this.loop = loop;
         this.peers = peers;
     }
@@ -31,10 +36,12 @@ final class Answers {
      *
      * @param elsewhere the shards that did not take their part
      */
-    void add(NodeId to, long receipt, ReasonCode outcome, Collection<Integer> elsewhere) {
-        if (outcome != ReasonCode.SUCCESS || !elsewhere.isEmpty()) {
+    void add(NodeId to, long receipt, PublishOutcome outcome, Collection<Integer> elsewhere) {
+        if (outcome != STORED || !elsewhere.isEmpty()) {
             leave();
-            peers.tell(to, new Stored(receipt, outcome, List.copyOf(elsewhere)));
+            peers.tell(
+                    to,
+                    new Stored(receipt, outcome, List.copyOf(elsewhere), detailed.getAsBoolean()));
             return;
         }
         if (stored.isEmpty()) {

@@ -1,13 +1,16 @@
 package io.carillon.peers.publish;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.cluster.NodeId;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.loop.Loop;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.Peers;
 import io.carillon.peers.ShardLeaders;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -105,7 +108,7 @@ final class DeliverySender {
     private static void enqueue(PendingDelivery delivery) {
         DeliveryStream stream = delivery.stream();
         if (stream.rejects(delivery.failsFast())) {
-            delivery.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+            delivery.done(DeliveryStream.NO_QUORUM);
             return;
         }
         stream.add(delivery);
@@ -133,7 +136,7 @@ final class DeliverySender {
         for (PendingDelivery delivery : backlog) {
             delivery.releaseSubscribers();
             if (delivery.failsFast()) {
-                delivery.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+                delivery.done(DeliveryStream.NO_QUORUM);
             }
         }
     }
@@ -192,7 +195,7 @@ final class DeliverySender {
     /** The node is unreachable, or its link is full. */
     private void bounce(OutgoingPublish outgoing, long number) {
         for (PendingDelivery delivery : outgoing.pending()) {
-            settle(delivery, number, ReasonCode.USE_ANOTHER_SERVER);
+            settle(delivery, number, NOT_LEADER);
         }
     }
 
@@ -201,14 +204,14 @@ final class DeliverySender {
      *
      * @param elsewhere the shards whose parts it refused
      */
-    void responded(long number, ReasonCode whole, List<Integer> elsewhere) {
+    void responded(long number, PublishOutcome whole, List<Integer> elsewhere) {
         OutgoingPublish outgoing = inFlight.remove(number);
         if (outgoing == null) {
             return;
         }
         for (PendingDelivery delivery : outgoing.pending()) {
             boolean here = !elsewhere.contains(delivery.stream().shard());
-            settle(delivery, number, here ? whole : ReasonCode.USE_ANOTHER_SERVER);
+            settle(delivery, number, here ? whole : NOT_LEADER);
         }
     }
 
@@ -225,11 +228,11 @@ final class DeliverySender {
         lost.forEach((number, outgoing) -> bounce(outgoing, number));
     }
 
-    private void settle(PendingDelivery delivery, long frame, ReasonCode outcome) {
+    private void settle(PendingDelivery delivery, long frame, PublishOutcome outcome) {
         if (!delivery.isIn(frame)) {
             return; // resent since
         }
-        if (outcome == ReasonCode.USE_ANOTHER_SERVER) {
+        if (outcome == NOT_LEADER) {
             delivery.refused();
             delivery.stream().refuse();
             retryLater();
@@ -266,7 +269,7 @@ final class DeliverySender {
             }
             if (!delivery.isCurrent()) {
                 delivery.stream().remove(delivery);
-                delivery.done(ReasonCode.USE_ANOTHER_SERVER);
+                delivery.done(NOT_LEADER);
                 continue;
             }
             sentAgain.increment();
@@ -311,7 +314,7 @@ final class DeliverySender {
                                 delivery.publication(), TopicFilter.of(filter), "", parts.share());
                 parts.seal();
             } else {
-                delivery.done(ReasonCode.SUCCESS);
+                delivery.done(STORED);
             }
         }
     }

@@ -1,6 +1,8 @@
 package io.carillon.peers.publish;
 
 import io.carillon.cluster.NodeId;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,8 @@ final class DeliveryStream {
         /** The shard has had no leader for longer than a failover takes. */
         UNAVAILABLE
     }
+
+    static final PublishOutcome NO_QUORUM = Reason.NOT_SENT.because("a shard has no quorum");
 
     private final int shard;
     private final DeliveryBudget budget;

@@ -1,6 +1,7 @@
 package io.carillon.peers.publish;
 
-import io.carillon.mqtt.packet.ReasonCode;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.shard.api.DeliveryLoop;
@@ -47,7 +48,7 @@ public final class LocalSharedMembers {
     void deliver(Publication publication, Purpose.Member purpose, Receipt share) {
         boolean isFormer = purpose.start() != Purpose.Member.ANY_START && purpose.start() != self;
         if (isFormer) {
-            share.done(ReasonCode.SUCCESS);
+            share.done(STORED);
             return;
         }
         TopicFilter filter = TopicFilter.of(purpose.sharedFilter());
@@ -57,7 +58,7 @@ public final class LocalSharedMembers {
         } else {
             DeliveryLoop deliveryLoop = eventLoops.get(member.subscriber().deliveryLoop());
             deliveryLoop.deliver(publication, member.alone(), null);
-            share.done(ReasonCode.SUCCESS);
+            share.done(STORED);
         }
     }
 
@@ -68,7 +69,7 @@ public final class LocalSharedMembers {
     private void redispatch(Publication publication, TopicFilter filter, Receipt share) {
         PublishSequence sequence = publication.sequence();
         if (sequence != null && !sharedDeduplication.take(sequence, filter.text())) {
-            share.done(ReasonCode.SUCCESS);
+            share.done(STORED);
         } else {
             publisher.get().redispatch(publication.with(null), filter, "", share);
         }

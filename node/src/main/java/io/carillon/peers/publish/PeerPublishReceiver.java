@@ -1,13 +1,17 @@
 package io.carillon.peers.publish;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.cluster.NodeId;
 import io.carillon.delivery.PublishReceipt;
 import io.carillon.loop.Loop;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.peers.Peers;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
@@ -71,7 +75,7 @@ public final class PeerPublishReceiver {
         this.trie = trie;
         this.eventLoops = eventLoops;
         this.shards = shards;
-        this.answers = new Answers(loop, peers);
+        this.answers = new Answers(loop, peers, shards.features().level3());
         this.members = members;
         this.retaining = retaining;
         this.gate = gate;
@@ -88,7 +92,11 @@ public final class PeerPublishReceiver {
     public void received(NodeId from, Publishing publishing) {
         loop.assertInside();
         if (hasUnknownShard(publishing)) { // none of it rather than some
-            answer(from, publishing, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, Set.of());
+            answer(
+                    from,
+                    publishing,
+                    Reason.NOT_SENT.because("the nodes disagree on cluster.shards"),
+                    Set.of());
             return;
         }
         Set<Integer> elsewhere = ConcurrentHashMap.newKeySet();
@@ -105,7 +113,7 @@ public final class PeerPublishReceiver {
                         from,
                         publication.message().bytes(),
                         () -> toTransients(publication, part, publishing.sender(), share),
-                        () -> share.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR));
+                        () -> share.done(NOT_LEADER));
             } else {
                 shards.give(
                         part.shard(), part.shardMessage(publication, publishing.sender()), share);
@@ -128,8 +136,8 @@ public final class PeerPublishReceiver {
         ShardMessage.Order order = part.order(sender);
         switch (order == null ? SequenceCheck.Place.NEXT : sequenceCheck.take(order)) {
             case NEXT -> deliver(publication, part.purpose(), share);
-            case TAKEN -> share.done(ReasonCode.SUCCESS);
-            case BEHIND_A_GAP -> share.done(ReasonCode.USE_ANOTHER_SERVER);
+            case TAKEN -> share.done(STORED);
+            case BEHIND_A_GAP -> share.done(NOT_LEADER);
         }
     }
 
@@ -140,7 +148,7 @@ public final class PeerPublishReceiver {
                 if (!late) {
                     deliver(publication);
                 }
-                share.done(late ? ReasonCode.SESSION_TAKEN_OVER : ReasonCode.SUCCESS);
+                share.done(late ? StalePublishFilter.SUPERSEDED : STORED);
             }
             case Purpose.Member member -> members.deliver(publication, member, share);
             case Purpose.Retaining _, Purpose.Delaying _ ->
@@ -173,17 +181,17 @@ public final class PeerPublishReceiver {
     private static Receipt share(int shard, PublishReceipt parts, Set<Integer> elsewhere) {
         Receipt share = parts.share();
         return outcome -> {
-            boolean here = outcome != ReasonCode.USE_ANOTHER_SERVER;
+            boolean here = outcome != NOT_LEADER;
             if (!here) {
                 elsewhere.add(shard);
             }
-            share.done(here ? outcome : ReasonCode.SUCCESS);
+            share.done(here ? outcome : STORED);
         };
     }
 
     /** All of it is stored or handed over, or can't be. Any thread. */
     private void answer(
-            NodeId to, Publishing publishing, ReasonCode outcome, Set<Integer> elsewhere) {
+            NodeId to, Publishing publishing, PublishOutcome outcome, Set<Integer> elsewhere) {
         if (publishing.receipt() == 0) {
             return;
         }

@@ -1,9 +1,11 @@
 package io.carillon.peers.publish;
 
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.PeerMessage.Part;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage.Purpose;
@@ -130,10 +132,14 @@ final class PendingDelivery {
     }
 
     /** Only the first outcome counts: a rejected delivery may stay in its stream. */
-    void done(ReasonCode outcome) {
+    void done(PublishOutcome outcome) {
         if (share != null && !done) {
             done = true;
-            share.done(outcome);
+            // Below feature level 3 the quota of delayed messages has the code of a drop.
+            share.done(
+                    purpose instanceof Purpose.Delaying && outcome instanceof Dropped(String cause)
+                            ? Reason.OVER_QUOTA.because(cause)
+                            : outcome);
         }
     }
 }

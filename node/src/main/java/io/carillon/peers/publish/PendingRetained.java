@@ -2,7 +2,7 @@ package io.carillon.peers.publish;
 
 import io.carillon.cluster.interest.InFlightWork;
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Receipt;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class PendingRetained implements InFlightWork {
         }
 
         @Override
-        public void done(ReasonCode outcome) {
+        public void done(PublishOutcome outcome) {
             release();
             receipt.done(outcome);
         }

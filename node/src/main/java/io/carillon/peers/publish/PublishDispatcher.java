@@ -1,5 +1,7 @@
 package io.carillon.peers.publish;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.cluster.NodeId;
 import io.carillon.cluster.interest.InFlightWork;
 import io.carillon.cluster.protocol.Starts;
@@ -8,7 +10,6 @@ import io.carillon.delivery.ShardDelivery;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.peers.PeerMessage.AllStored;
@@ -21,6 +22,9 @@ import io.carillon.record.SelectedMember.InShard;
 import io.carillon.record.SelectedMember.OnNode;
 import io.carillon.session.DropHistory;
 import io.carillon.session.DropRecord;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
+import io.carillon.session.PublishOutcome.Rejected;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
@@ -49,6 +53,9 @@ import org.jspecify.annotations.Nullable;
 public final class PublishDispatcher implements ShardDelivery {
     private static final Purpose MATCHING = new Purpose.Matching();
     private static final Purpose RETAINING = new Purpose.Retaining();
+
+    private static final PublishOutcome OVER_BUDGET =
+            Reason.NOT_SENT.because("too many messages are waiting for other nodes");
 
     private final Loop loop;
     private final DeliveryLoops deliveryLoops;
@@ -179,7 +186,7 @@ public final class PublishDispatcher implements ShardDelivery {
             Purpose purpose,
             @Nullable Receipt whole) {
         if (whole != null && isOverBudget()) {
-            whole.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+            whole.done(OVER_BUDGET);
             return;
         }
         submit(publication, stream, purpose, whole);
@@ -204,7 +211,7 @@ public final class PublishDispatcher implements ShardDelivery {
             List<SharedSelection.One> chosen,
             @Nullable Receipt whole) {
         if (whole != null && (isOverBudget() || isRejectedWhole(publication, match, whole))) {
-            whole.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR);
+            whole.done(isOverBudget() ? OVER_BUDGET : DeliveryStream.NO_QUORUM);
             return;
         }
         PublishReceipt parts = whole == null ? null : new PublishReceipt(whole);
@@ -337,14 +344,24 @@ public final class PublishDispatcher implements ShardDelivery {
     /** A peer's response to one frame. */
     public void received(Stored stored) {
         loop.assertInside();
-        sender.responded(stored.receipt(), stored.outcome(), stored.elsewhere());
+        // Below feature level 3 a response does not tell a full disk from other errors.
+        String disk =
+                !stored.detailed()
+                                && stored.outcome() instanceof Rejected rejected
+                                && rejected.reason() == Reason.UNAVAILABLE
+                        ? shards.fullDisk()
+                        : null;
+        sender.responded(
+                stored.receipt(),
+                disk == null ? stored.outcome() : Reason.DISK_FULL.because(disk),
+                stored.elsewhere());
     }
 
     /** A peer's acknowledgement of several frames. */
     public void received(AllStored stored) {
         loop.assertInside();
         for (long receipt : stored.receipts()) {
-            sender.responded(receipt, ReasonCode.SUCCESS, List.of());
+            sender.responded(receipt, STORED, List.of());
         }
     }
 

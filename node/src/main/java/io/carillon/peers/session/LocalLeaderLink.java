@@ -1,9 +1,12 @@
 package io.carillon.peers.session;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.SessionCommand;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.AttachRequest;
@@ -91,9 +94,9 @@ final class LocalLeaderLink implements LeaderLink, ClientChannel {
         return true;
     }
 
-    private void detached(ReasonCode outcome) {
-        if (outcome == ReasonCode.USE_ANOTHER_SERVER) {
-            listener.refused(this, outcome, "the shard is led elsewhere");
+    private void detached(PublishOutcome outcome) {
+        if (outcome == NOT_LEADER) {
+            listener.refused(this, ReasonCode.USE_ANOTHER_SERVER, "the shard is led elsewhere");
         } else {
             listener.detached(this);
         }

@@ -1,5 +1,7 @@
 package io.carillon.peers.session;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.Loop;
 import io.carillon.mqtt.packet.ReasonCode;
@@ -11,6 +13,7 @@ import io.carillon.peers.SessionMessage.Detached;
 import io.carillon.peers.SessionMessage.Reattach;
 import io.carillon.peers.SessionMessage.Refused;
 import io.carillon.peers.session.VanishedConnections.AttachmentKey;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.SessionCommand;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.session.SessionCommand.Flow;
@@ -178,12 +181,10 @@ final class RemoteClients {
         }
     }
 
-    private void detached(RemoteClientChannel channel, ReasonCode outcome) {
+    private void detached(RemoteClientChannel channel, PublishOutcome outcome) {
         finish(
                 channel,
-                outcome == ReasonCode.USE_ANOTHER_SERVER
-                        ? unknown(channel.number())
-                        : new Detached(channel.number()));
+                outcome == NOT_LEADER ? unknown(channel.number()) : new Detached(channel.number()));
     }
 
     /** The last that a node hears of a connection under its number. */

@@ -1,5 +1,7 @@
 package io.carillon.shard.api;
 
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
 import java.util.BitSet;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,12 @@ public final class DiskSpace {
 
     public boolean mayGrow(int shard) {
         return hasRoom && !fullElsewhere.shards().get(shard);
+    }
+
+    /** Why the shard may not grow; null if it may. */
+    public @Nullable PublishOutcome rejection(int shard) {
+        String disk = mayGrow(shard) ? null : fullDisk();
+        return disk == null ? null : Reason.DISK_FULL.because(disk);
     }
 
     /** The disk that keeps some shard from growing, for people; null if all may grow. */

@@ -1,7 +1,6 @@
 package io.carillon.shard.api;
 
-import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.session.Inbound;
+import io.carillon.session.PublishOutcome;
 import java.util.function.Consumer;
 
 /**
@@ -10,18 +9,7 @@ import java.util.function.Consumer;
  */
 @FunctionalInterface
 public interface Receipt {
-    /**
-     * The outcome if a sink's queue is full. Unlike {@code QUOTA_EXCEEDED} it is never answered as
-     * a success, also not in MQTT 3.x.
-     */
-    ReasonCode SINK_FULL = Inbound.SINK_FULL;
-
-    /**
-     * The outcome.
-     *
-     * @param outcome success, no matching subscribers, or the error that the publisher is told
-     */
-    void done(ReasonCode outcome);
+    void done(PublishOutcome outcome);
 
     /**
      * False once nobody is there to be told, as the connection that waited has ended, or once
@@ -42,10 +30,10 @@ public interface Receipt {
     }
 
     /** A receipt that {@link #failsFast}. */
-    static Receipt failingFast(Consumer<ReasonCode> whenDone) {
+    static Receipt failingFast(Consumer<PublishOutcome> whenDone) {
         return new Receipt() {
             @Override
-            public void done(ReasonCode outcome) {
+            public void done(PublishOutcome outcome) {
                 whenDone.accept(outcome);
             }
 
@@ -54,12 +42,5 @@ public interface Receipt {
                 return true;
             }
         };
-    }
-
-    /** MQTT 3.x acknowledges an exceeded quota. A failure makes its publisher keep the message. */
-    static ReasonCode quotaAsFailure(ReasonCode outcome) {
-        return outcome == ReasonCode.QUOTA_EXCEEDED
-                ? ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR
-                : outcome;
     }
 }

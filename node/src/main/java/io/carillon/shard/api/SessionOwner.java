@@ -1,7 +1,6 @@
 package io.carillon.shard.api;
 
 import io.carillon.loop.AnyThread;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.SessionCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -50,12 +49,4 @@ public interface SessionOwner {
 
     /** The disk that has no room for messages now, for people; null if all have. */
     @Nullable String fullDisk();
-
-    /** What has no room, for people, if that is why a message was not stored; else null. */
-    default @Nullable String noRoom(ReasonCode outcome) {
-        if (outcome == Receipt.SINK_FULL) {
-            return "the queue of a sink is full";
-        }
-        return outcome == ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR ? fullDisk() : null;
-    }
 }

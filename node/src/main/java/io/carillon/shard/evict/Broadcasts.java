@@ -1,7 +1,8 @@
 package io.carillon.shard.evict;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.BroadcastRow;
 import io.carillon.record.ShardRecord.RowsChanged;
 import io.carillon.shard.api.Publication;
@@ -118,7 +119,7 @@ final class Broadcasts {
      */
     private Receipt delayed(Receipt receipt) {
         return outcome -> {
-            if (outcome != ReasonCode.SUCCESS || !isCrowded()) {
+            if (outcome != STORED || !isCrowded()) {
                 receipt.done(outcome);
                 return;
             }

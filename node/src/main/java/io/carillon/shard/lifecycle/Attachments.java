@@ -306,7 +306,7 @@ public final class Attachments {
                 shard.clients().remove(client.id);
             }
             channel.refused(
-                    shard.journal().failure() == ReasonCode.USE_ANOTHER_SERVER
+                    shard.journal().isLost()
                             ? ReasonCode.USE_ANOTHER_SERVER
                             : ReasonCode.SERVER_UNAVAILABLE,
                     "the session could not be stored");

@@ -1,10 +1,10 @@
 package io.carillon.shard.lifecycle;
 
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.record.Queued;
 import io.carillon.session.DurableSession;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.QueueExit;
 import io.carillon.shard.queue.Reassignment;
 import io.carillon.shard.state.Client;
@@ -84,9 +84,9 @@ final class OfflineMembers {
         long attachment = client.attachment;
         Set<Long> stored = new HashSet<>();
         for (Queued queued : page) {
-            Consumer<ReasonCode> answered =
+            Consumer<PublishOutcome> answered =
                     outcome -> {
-                        if (!outcome.isError()) {
+                        if (outcome.isSuccess()) {
                             stored.add(queued.seq());
                         }
                         if (--unanswered == 0

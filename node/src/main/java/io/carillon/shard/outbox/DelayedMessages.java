@@ -1,13 +1,17 @@
 package io.carillon.shard.outbox;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.DelayedTopic;
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Author;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.RowChange;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Invalid;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.queue.DeduplicationTable;
@@ -59,16 +63,16 @@ public final class DelayedMessages {
     }
 
     /** Appends a message that is no duplicate. Returns the outcome for its publisher. */
-    public ReasonCode add(Publication publication) {
+    public PublishOutcome add(Publication publication) {
         DelayedTopic topic = DelayedTopic.parse(publication.message().topic());
         if (topic == null) {
-            return ReasonCode.TOPIC_NAME_INVALID;
+            return new Invalid("the delay is invalid");
         }
         PendingMessage row = pending(publication, topic);
         if (!quota.admits(row)) {
             shard.metrics().delayedOverLimit.increment();
             logOverLimit(row.owner());
-            return ReasonCode.QUOTA_EXCEEDED;
+            return Reason.OVER_QUOTA.because("the limit of delayed messages is reached");
         }
         DelayedId id =
                 new DelayedId(
@@ -89,7 +93,7 @@ public final class DelayedMessages {
         if (id.dueMillis() < first.dueMillis()) {
             first = id;
         }
-        return ReasonCode.SUCCESS;
+        return STORED;
     }
 
     private void logOverLimit(String user) {

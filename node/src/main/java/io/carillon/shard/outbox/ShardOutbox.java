@@ -1,11 +1,13 @@
 package io.carillon.shard.outbox;
 
-import io.carillon.mqtt.packet.ReasonCode;
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+
 import io.carillon.record.Author;
 import io.carillon.record.PendingMessage;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.ShardRecord;
 import io.carillon.record.ShardRecord.RowChange;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.state.ShardContext;
@@ -51,7 +53,7 @@ public final class ShardOutbox {
     private static final class Entry {
         final long position;
         PendingMessage row;
-        ReasonCode outcome = ReasonCode.UNSPECIFIED_ERROR;
+        PublishOutcome outcome = NOT_LEADER;
 
         Entry(long position, PendingMessage row) {
             this.position = position;
@@ -60,7 +62,7 @@ public final class ShardOutbox {
 
         /** A subscriber's full queue drops the message by its own policy. */
         boolean isDone() {
-            return !outcome.isError() || outcome == ReasonCode.QUOTA_EXCEEDED;
+            return !outcome.needsRetry();
         }
     }
 
@@ -168,7 +170,7 @@ public final class ShardOutbox {
 
     private void retry() {
         List<Entry> failed = batch.stream().filter(entry -> !entry.isDone()).toList();
-        if (failed.stream().allMatch(entry -> entry.outcome == Receipt.SINK_FULL)) {
+        if (failed.stream().allMatch(entry -> entry.outcome.isRecorded(false))) {
             ticksToRetry = 1;
             failed.forEach(
                     entry ->

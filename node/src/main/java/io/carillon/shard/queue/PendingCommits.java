@@ -1,7 +1,7 @@
 package io.carillon.shard.queue;
 
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.session.DurableSession;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
@@ -31,7 +31,7 @@ final class PendingCommits {
     record Placed(Client client, DurableSession session, long seq) {}
 
     /** A publisher that waits. */
-    private record Told(@Nullable Receipt receipt, ReasonCode outcome) {}
+    private record Told(@Nullable Receipt receipt, PublishOutcome outcome) {}
 
     /** The receivers and publishers that wait for one record. */
     private final class Waiting {
@@ -72,7 +72,7 @@ final class PendingCommits {
         waiting().placed.addAll(placed);
     }
 
-    void await(List<Placed> placed, @Nullable Receipt receipt, ReasonCode outcome) {
+    void await(List<Placed> placed, @Nullable Receipt receipt, PublishOutcome outcome) {
         Waiting group = waiting();
         group.placed.addAll(placed);
         group.told.add(new Told(receipt, outcome));
@@ -91,14 +91,14 @@ final class PendingCommits {
     }
 
     /** Tells a receipt once everything so far is durable. */
-    void tell(@Nullable Receipt receipt, ReasonCode outcome) {
+    void tell(@Nullable Receipt receipt, PublishOutcome outcome) {
         shard.journal()
                 .whenDurable(
                         () -> done(receipt, outcome),
                         () -> done(receipt, shard.journal().failure()));
     }
 
-    static void done(@Nullable Receipt receipt, ReasonCode outcome) {
+    static void done(@Nullable Receipt receipt, PublishOutcome outcome) {
         if (receipt != null) {
             receipt.done(outcome);
         }

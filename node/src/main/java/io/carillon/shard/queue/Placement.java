@@ -1,13 +1,17 @@
 package io.carillon.shard.queue;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
 import io.carillon.record.Queued;
 import io.carillon.session.DropRecord;
 import io.carillon.session.DurableSession;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Dropped;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.WorkQueueSpec;
@@ -63,7 +67,7 @@ final class Placement {
         private final Publication publication;
         private final List<Placed> placed;
         private @Nullable Receipt receipt;
-        private ReasonCode outcome = ReasonCode.SUCCESS;
+        private PublishOutcome outcome = STORED;
         private boolean broadcast;
 
         /**
@@ -82,7 +86,7 @@ final class Placement {
         boolean needsRecord() {
             return broadcast
                     || !placed.isEmpty()
-                    || (outcome == Receipt.SINK_FULL && publication.sequence() != null);
+                    || (outcome.isRecorded(false) && publication.sequence() != null);
         }
 
         /** Leaves a receiver to the fan-out. */
@@ -131,7 +135,7 @@ final class Placement {
                 addJob(subscriber);
             } else if (sink == null) {
                 boolean fits = place(publication, target, subscriber, placed);
-                outcome = fits || outcome.isError() ? outcome : ReasonCode.QUOTA_EXCEEDED;
+                outcome = fits ? outcome : outcome.worst(new Dropped("a queue is full"));
             } else if (sink.session.takes(
                     publication.message().topic(), publication.publisherId())) {
                 add(sink, subscriber);
@@ -149,9 +153,9 @@ final class Placement {
                 drop(queue.client(), publication, publication.qos(), DropRecord.Reason.QUEUE_FULL);
                 if (queue.dispatcher != null
                         || !shard.settings().features().workQueues().isComplete()) {
-                    outcome = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
-                } else if (!outcome.isError()) {
-                    outcome = ReasonCode.QUOTA_EXCEEDED;
+                    outcome = Reason.WORK_QUEUE_FULL.because("a work queue is full");
+                } else if (outcome.isSuccess()) {
+                    outcome = new Dropped("a work queue is full");
                 }
             } else {
                 placed.add(new Placed(queue.client(), queue.session(), queued.seq()));
@@ -176,7 +180,7 @@ final class Placement {
             if (receipt != null && SinkWriter.holdsBack(shard, sink)) {
                 sink.refusing = true;
                 sink.refused++;
-                outcome = Receipt.SINK_FULL;
+                outcome = outcome.worst(Reason.SINK_FULL.because("the queue of a sink is full"));
                 PublishSequence sequence = publication.sequence();
                 if (sequence != null) {
                     sinkRefusals.set(sequence, sink.session, true);

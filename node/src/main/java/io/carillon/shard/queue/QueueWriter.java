@@ -1,10 +1,12 @@
 package io.carillon.shard.queue;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static io.carillon.shard.queue.PendingCommits.done;
 
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.evict.EvictedSessions;
@@ -49,7 +51,7 @@ public final class QueueWriter {
     /** Queues the publication for those targets and tells the receipt once that is durable. */
     public void enqueue(Publication publication, Targets targets, @Nullable Receipt receipt) {
         if (areOfFormerLeadership(targets)) {
-            done(receipt, ReasonCode.USE_ANOTHER_SERVER); // may be this one, after another match
+            done(receipt, NOT_LEADER); // may be this one, after another match
             return;
         }
         Target member = sharedMember(targets);
@@ -67,7 +69,7 @@ public final class QueueWriter {
         if (!hasRoom()) {
             shard.metrics().refused.increment();
             placement.refused(publication, targets);
-            done(receipt, shard.journal().failure());
+            done(receipt, rejection());
             return;
         }
         if (evicted.areAmong(targets)) {
@@ -127,12 +129,12 @@ public final class QueueWriter {
                 });
         if (lacking.isEmpty()) {
             shard.metrics().duplicates.increment();
-            commits.tell(receipt, ReasonCode.SUCCESS);
+            commits.tell(receipt, STORED);
             return;
         }
         if (!hasRoom()) {
             shard.metrics().refused.increment();
-            done(receipt, shard.journal().failure());
+            done(receipt, rejection());
             return;
         }
         shard.queues().begin(publication.message(), false, false);
@@ -160,13 +162,13 @@ public final class QueueWriter {
             return false;
         }
         shard.metrics().duplicates.increment();
-        commits.tell(receipt, ReasonCode.SUCCESS);
+        commits.tell(receipt, STORED);
         return true;
     }
 
     /** Stores a publication outside the queues, with the same deduplication and backpressure. */
     public void storeWith(
-            Function<Publication, ReasonCode> store,
+            Function<Publication, PublishOutcome> store,
             Publication publication,
             @Nullable Receipt receipt) {
         if (isKnown(publication, null, receipt)) {
@@ -174,7 +176,7 @@ public final class QueueWriter {
         }
         if (!hasRoom()) {
             shard.metrics().refused.increment();
-            done(receipt, shard.journal().failure());
+            done(receipt, rejection());
             return;
         }
         commits.tell(receipt, store.apply(publication));
@@ -187,13 +189,14 @@ public final class QueueWriter {
 
     /** Why there is no room, for people; null if there is. */
     public @Nullable String obstacle() {
-        if (hasRoom()) {
-            return null;
-        }
-        String disk = shard.diskSpace().fullDisk();
-        return shard.diskSpace().mayGrow(shard.number()) || disk == null
-                ? shard.journal().refusal()
-                : disk;
+        return hasRoom()
+                ? null
+                : Objects.requireNonNullElse(rejection().cause(), shard.journal().refusal());
+    }
+
+    private PublishOutcome rejection() {
+        PublishOutcome disk = shard.diskSpace().rejection(shard.number());
+        return disk == null || !shard.journal().isOpen() ? shard.journal().failure() : disk;
     }
 
     /** The one target of a message that came by a shared subscription, or null. */
@@ -242,7 +245,7 @@ public final class QueueWriter {
         Receipt handedOn =
                 new Receipt() {
                     @Override
-                    public void done(ReasonCode outcome) {
+                    public void done(PublishOutcome outcome) {
                         shard.loop()
                                 .execute(
                                         () ->
@@ -264,10 +267,10 @@ public final class QueueWriter {
     private void handedOn(
             Publication publication,
             TopicFilter sharedFilter,
-            ReasonCode outcome,
+            PublishOutcome outcome,
             @Nullable Receipt receipt) {
         PublishSequence sequence = publication.sequence();
-        if (sequence == null || outcome.isError() || !shard.journal().isOpen()) {
+        if (sequence == null || !outcome.isSuccess() || !shard.journal().isOpen()) {
             done(receipt, outcome);
             return;
         }

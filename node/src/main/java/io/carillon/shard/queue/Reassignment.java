@@ -1,9 +1,9 @@
 package io.carillon.shard.queue;
 
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.Queued;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.state.Client;
 import io.carillon.shard.state.ShardContext;
@@ -15,7 +15,7 @@ public final class Reassignment {
 
     /** Returns false, and never reports an outcome, if no member is ready for it. */
     public static boolean start(
-            ShardContext shard, Client from, Queued queued, Consumer<ReasonCode> outcome) {
+            ShardContext shard, Client from, Queued queued, Consumer<PublishOutcome> outcome) {
         Message message = queued.message();
         String text = queued.sharedFilter();
         if (message == null || text == null || !shard.trie().hasReadyMember(TopicFilter.of(text))) {

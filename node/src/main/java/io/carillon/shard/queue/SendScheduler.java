@@ -76,9 +76,7 @@ public final class SendScheduler {
                     feed.resume();
                 }
             } catch (RuntimeException e) {
-                boolean lost =
-                        e instanceof ShardStopped
-                                && shard.journal().failure() == ReasonCode.USE_ANOTHER_SERVER;
+                boolean lost = e instanceof ShardStopped && shard.journal().isLost();
                 LOG.error("shard {} can't send to {}", shard.number(), client.id, e);
                 ClientChannel channel = client.channel;
                 if (channel != null && !lost) {

@@ -1,6 +1,7 @@
 package io.carillon.shard.queue;
 
-import io.carillon.mqtt.packet.ReasonCode;
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ public final class SequenceCheck {
     /** A receipt for what was taken: if it is sent back after all, so is what follows it. */
     public Receipt watched(ShardMessage.Order order, Receipt receipt) {
         return outcome -> {
-            if (outcome == ReasonCode.USE_ANOTHER_SERVER) {
+            if (outcome == NOT_LEADER) {
                 next.merge(order.sender(), order.number(), Math::min);
             }
             receipt.done(outcome);

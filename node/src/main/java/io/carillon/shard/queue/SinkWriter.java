@@ -1,7 +1,8 @@
 package io.carillon.shard.queue;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.Publish;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Principal;
 import io.carillon.record.Queued;
 import io.carillon.record.Stamp;
@@ -59,7 +60,7 @@ final class SinkWriter {
      */
     static Receipt delayed(ShardContext shard, SinkQueue sink, Receipt receipt) {
         return outcome -> {
-            if (outcome != ReasonCode.SUCCESS) {
+            if (outcome != STORED) {
                 receipt.done(outcome);
             } else if (sink.hold(receipt)) {
                 shard.loop().schedule(HOLD_MILLIS, sink::release);

@@ -1,5 +1,7 @@
 package io.carillon.shard.queue;
 
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.Publication;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,6 +12,9 @@ import java.util.Map;
  * order. It remembers the publishers that were heard of last. On one loop.
  */
 public final class StalePublishFilter {
+    public static final PublishOutcome SUPERSEDED =
+            Reason.UNAVAILABLE.because("its publisher has a newer connection");
+
     private static final int PUBLISHERS_MAX = 4_096;
 
     /** The newest attachment of each publisher. */

@@ -1,8 +1,9 @@
 package io.carillon.shard.retained;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.loop.Slices;
 import io.carillon.mqtt.packet.Message;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.record.RetainedRow;
 import io.carillon.record.ShardRecord;
@@ -11,6 +12,8 @@ import io.carillon.record.ShardRecord.Received;
 import io.carillon.record.ShardRecord.Totals;
 import io.carillon.retain.PrefixFilter;
 import io.carillon.retain.RetainedMessages;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Dropped;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.RetainedPage;
@@ -77,18 +80,19 @@ public final class RetainedStore {
             shard.ownRetained().reload();
             count(shard.ownRetained().totals());
         }
-        ReasonCode outcome = ReasonCode.SUCCESS;
+        PublishOutcome outcome = STORED;
+        PublishOutcome diskFull = shard.diskSpace().rejection(shard.number());
         if (deduplication.isLate(publication)) {
             shard.metrics().duplicates.increment();
         } else if (message.payload().length == 0) {
             // [MQTT-3.3.1-6] [MQTT-3.3.1-7] [MQTT3-3.3.1-11]
             clear(message.topic(), deduplication.retained(publication));
-        } else if (!shard.diskSpace().mayGrow(shard.number())) {
+        } else if (diskFull != null) {
             shard.metrics().refused.increment();
-            outcome = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
+            outcome = diskFull;
         } else if (isFull(message)) {
             shard.metrics().refused.increment();
-            outcome = ReasonCode.QUOTA_EXCEEDED;
+            outcome = new Dropped("the retained store is full");
         } else {
             Heard heard = deduplication.retained(publication);
             if (prefixFilter != null) {
@@ -98,7 +102,7 @@ public final class RetainedStore {
                     .set(new RetainedRow(message, publication.qos(), publication.author()));
             gather(heard);
         }
-        ReasonCode answer = outcome;
+        PublishOutcome answer = outcome;
         shard.journal()
                 .whenDurable(
                         () -> done(receipt, answer),
@@ -218,7 +222,7 @@ public final class RetainedStore {
         return new RetainedPage(page.rows(), query.next(page.last()));
     }
 
-    private static void done(@Nullable Receipt receipt, ReasonCode outcome) {
+    private static void done(@Nullable Receipt receipt, PublishOutcome outcome) {
         if (receipt != null) {
             receipt.done(outcome);
         }

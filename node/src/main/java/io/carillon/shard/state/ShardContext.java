@@ -4,10 +4,10 @@ import io.carillon.loop.Loop;
 import io.carillon.loop.NamedTask;
 import io.carillon.loop.TimeOfDay;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.retain.RetainedMessages;
 import io.carillon.session.DropRecord;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.Watcher;
 import io.carillon.shard.api.DiskSpace;
 import io.carillon.shard.api.PublishRights;
@@ -108,10 +108,10 @@ public record ShardContext(
      *
      * @param then told of the outcome on the shard's loop, if this leadership is not over by then
      */
-    public Receipt receipt(Consumer<ReasonCode> then) {
+    public Receipt receipt(Consumer<PublishOutcome> then) {
         return new Receipt() {
             @Override
-            public void done(ReasonCode outcome) {
+            public void done(PublishOutcome outcome) {
                 later(() -> then.accept(outcome));
             }
 

@@ -1,6 +1,7 @@
 package io.carillon.shard.state;
 
-import io.carillon.mqtt.packet.ReasonCode;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.SinkSession;
@@ -42,7 +43,7 @@ public final class SinkQueue {
 
     /** Lets the answers go. */
     public void release() {
-        held.forEach(receipt -> receipt.done(ReasonCode.SUCCESS));
+        held.forEach(receipt -> receipt.done(STORED));
         held.clear();
     }
 

@@ -1,12 +1,15 @@
 package io.carillon.shard.store;
 
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+
 import io.carillon.cluster.Epoch;
 import io.carillon.cluster.ShardId;
 import io.carillon.cluster.replication.AppendRefused;
 import io.carillon.cluster.replication.ReplicatedLog;
 import io.carillon.loop.Loop;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.ShardRecord;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.timing.Durations;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -42,7 +45,7 @@ public final class Journal {
     private volatile @Nullable Epoch epoch;
 
     private boolean paused;
-    private ReasonCode failure = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
+    private boolean lost;
     private long appended;
     private long committed;
 
@@ -146,7 +149,7 @@ public final class Journal {
 
     /** Nothing more becomes durable here; another node leads. Tells all that wait. */
     public void lose() {
-        failure = ReasonCode.USE_ANOTHER_SERVER;
+        lost = true;
         stop();
     }
 
@@ -154,12 +157,12 @@ public final class Journal {
     public void pause() {
         sealAtTurnEnd(); // what was begun is taken still
         paused = true;
-        failure = ReasonCode.USE_ANOTHER_SERVER;
+        lost = true;
     }
 
     public void resume() {
         paused = false;
-        failure = ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR;
+        lost = false;
     }
 
     /** True while commands are to be sent to the next leader. */
@@ -167,12 +170,16 @@ public final class Journal {
         return paused;
     }
 
-    /**
-     * What the sender of a command is told that can't be stored: an error, or {@code
-     * USE_ANOTHER_SERVER} if the leader that follows may store it.
-     */
-    public ReasonCode failure() {
-        return failure;
+    /** True if another node leads, or will, and may store what this one can't. */
+    public boolean isLost() {
+        return lost;
+    }
+
+    /** The outcome of a message that the log does not accept. */
+    public PublishOutcome failure() {
+        return lost
+                ? NOT_LEADER
+                : (leads() ? Reason.OVERLOADED : Reason.UNAVAILABLE).because(refusal());
     }
 
     /** Any thread. */
@@ -246,7 +253,7 @@ public final class Journal {
         } catch (AppendRefused e) {
             // A node whose store has failed does not lead for long.
             if (clustered && e.reason() != AppendRefused.Reason.BUSY) {
-                failure = ReasonCode.USE_ANOTHER_SERVER;
+                lost = true;
             }
             throw new ShardStopped(e.getMessage() == null ? "refused" : e.getMessage());
         }

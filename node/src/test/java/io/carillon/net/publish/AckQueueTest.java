@@ -1,11 +1,16 @@
 package io.carillon.net.publish;
 
+import static io.carillon.session.PublishOutcome.Denied.DENIED;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.LoopMemory;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Dropped;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +26,8 @@ final class AckQueueTest implements AckQueue.Sink {
                     60_000);
 
     @Override
-    public void acknowledge(int packetId, QoS qos, ReasonCode outcome) {
+    public void acknowledge(int packetId, QoS qos, PublishOutcome result) {
+        ReasonCode outcome = OutcomeCodes.mqtt5(result, false);
         seen.add(packetId + " " + outcome.name());
     }
 
@@ -32,19 +38,19 @@ final class AckQueueTest implements AckQueue.Sink {
 
     @Test
     void aKnownOutcomeWaitsOnlyBehindOneThatIsOpen() {
-        acks.answer(1, QoS.AT_LEAST_ONCE, ReasonCode.SUCCESS);
+        acks.answer(1, QoS.AT_LEAST_ONCE, STORED);
         PendingAck stored = new PendingAck(acks, 2, QoS.AT_LEAST_ONCE);
         acks.await(stored);
-        acks.answer(3, QoS.AT_LEAST_ONCE, ReasonCode.NOT_AUTHORIZED);
+        acks.answer(3, QoS.AT_LEAST_ONCE, DENIED);
         assertEquals(List.of("1 SUCCESS"), seen);
-        stored.done(ReasonCode.SUCCESS);
+        stored.done(STORED);
         assertEquals(List.of("1 SUCCESS", "2 SUCCESS", "3 NOT_AUTHORIZED"), seen);
     }
 
     @Test
     void anOutcomeThatCameWhileTheMessageWasRoutedIsNotLost() {
         PendingAck early = new PendingAck(acks, 1, QoS.AT_LEAST_ONCE);
-        early.done(ReasonCode.QUOTA_EXCEEDED);
+        early.done(new Dropped("full"));
         acks.await(early);
         assertEquals(List.of("1 QUOTA_EXCEEDED"), seen);
         assertEquals(0, acks.size());

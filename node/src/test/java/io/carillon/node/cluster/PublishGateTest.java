@@ -19,6 +19,8 @@ import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.node.cluster.lease.PublishGate;
 import io.carillon.record.SelectedMember;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -175,7 +177,8 @@ class PublishGateTest {
         Receipt unheard =
                 new Receipt() {
                     @Override
-                    public void done(ReasonCode outcome) {
+                    public void done(PublishOutcome result) {
+                        ReasonCode outcome = OutcomeCodes.peer(result);
                         answered.add("a " + outcome);
                     }
 
@@ -202,7 +205,7 @@ class PublishGateTest {
         for (int i = 0; i < 5; i++) {
             publishGate.publish(
                     publication(Message.of(TOPIC, large), QoS.AT_LEAST_ONCE),
-                    outcome -> answered.add(outcome.toString()));
+                    outcome -> answered.add(OutcomeCodes.peer(outcome).toString()));
         }
         loop.runUntilIdle();
         assertEquals(List.of("IMPLEMENTATION_SPECIFIC_ERROR"), answered.subList(0, 1));
@@ -223,18 +226,21 @@ class PublishGateTest {
 
     private void publish(String text, QoS qos) {
         Publication publication = publication(message(text), qos);
-        ReasonCode outcome =
+        PublishOutcome known =
                 publishGate.publish(
                         publication,
                         trie.match(TOPIC),
-                        qos.acknowledged() ? each -> answered.add(text + " " + each) : null);
+                        qos.acknowledged()
+                                ? each -> answered.add(text + " " + OutcomeCodes.peer(each))
+                                : null);
+        ReasonCode outcome = known == null ? null : OutcomeCodes.peer(known);
         assertTrue(outcome == null || outcome == ReasonCode.SUCCESS);
     }
 
     private void fromShard(String text) {
         publishGate.publish(
                 publication(message(text), QoS.AT_LEAST_ONCE),
-                outcome -> answered.add(text + " " + outcome));
+                outcome -> answered.add(text + " " + OutcomeCodes.peer(outcome)));
     }
 
     /** The receipt of a shard, while it leads and after that. */
@@ -247,7 +253,8 @@ class PublishGateTest {
         }
 
         @Override
-        public void done(ReasonCode outcome) {
+        public void done(PublishOutcome result) {
+            ReasonCode outcome = OutcomeCodes.peer(result);
             answered.add(text + " " + outcome);
         }
 

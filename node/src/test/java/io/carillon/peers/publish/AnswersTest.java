@@ -1,15 +1,17 @@
 package io.carillon.peers.publish;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.cluster.NodeId;
 import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.peers.PeerMessage;
 import io.carillon.peers.PeerMessage.AllStored;
 import io.carillon.peers.PeerMessage.Stored;
 import io.carillon.peers.Peers;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome.Dropped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +23,7 @@ final class AnswersTest {
 
     private final ManualLoop loop = new ManualLoop("link-0", new ManualClock(0));
     private final FakePeers peers = new FakePeers();
-    private final Answers answers = new Answers(loop, peers);
+    private final Answers answers = new Answers(loop, peers, () -> true);
 
     private static final class FakePeers implements Peers {
         private final List<String> told = new ArrayList<>();
@@ -42,8 +44,12 @@ final class AnswersTest {
                     to.name()
                             + switch (message) {
                                 case AllStored(var receipts) -> receipts.toString();
-                                case Stored(long receipt, var outcome, var elsewhere) ->
-                                        " " + receipt + " " + outcome + elsewhere;
+                                case Stored(long receipt, var outcome, var elsewhere, _) ->
+                                        " "
+                                                + receipt
+                                                + " "
+                                                + OutcomeCodes.peer(outcome)
+                                                + elsewhere;
                                 default -> throw new IllegalArgumentException("no answer");
                             });
         }
@@ -61,7 +67,7 @@ final class AnswersTest {
     }
 
     private void stored(NodeId to, long receipt) {
-        answers.add(to, receipt, ReasonCode.SUCCESS, List.of());
+        answers.add(to, receipt, STORED, List.of());
     }
 
     @Test
@@ -85,8 +91,8 @@ final class AnswersTest {
         loop.execute(
                 () -> {
                     stored(B, 1);
-                    answers.add(B, 2, ReasonCode.SUCCESS, List.of(4));
-                    answers.add(B, 3, ReasonCode.QUOTA_EXCEEDED, List.of());
+                    answers.add(B, 2, STORED, List.of(4));
+                    answers.add(B, 3, new Dropped("full"), List.of());
                     stored(B, 4);
                 });
         loop.runUntilIdle();

@@ -1,15 +1,16 @@
 package io.carillon.peers.publish;
 
+import static io.carillon.session.PublishOutcome.Stored.STORED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Subscription;
 import io.carillon.mqtt.packet.SubscriptionOptions;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.DeliveryLoop;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
@@ -36,7 +37,7 @@ final class LocalSharedMembersTest {
     private final SharedDeduplication sharedDeduplication = new SharedDeduplication();
     private final List<String> got = new ArrayList<>();
     private final List<@Nullable PublishSequence> handedOn = new ArrayList<>();
-    private final List<ReasonCode> answers = new ArrayList<>();
+    private final List<PublishOutcome> answers = new ArrayList<>();
     private final LocalSharedMembers members =
             new LocalSharedMembers(
                     trie,
@@ -63,7 +64,7 @@ final class LocalSharedMembersTest {
                 String leavingClientId,
                 Receipt receipt) {
             handedOn.add(publication.sequence());
-            receipt.done(ReasonCode.SUCCESS);
+            receipt.done(STORED);
         }
     }
 
@@ -134,7 +135,7 @@ final class LocalSharedMembersTest {
         give(ORIGIN, FORMER);
         assertEquals(List.of(), got);
         assertEquals(List.of(), handedOn);
-        assertEquals(List.of(ReasonCode.SUCCESS), answers);
+        assertEquals(List.of(STORED), answers);
         give(ORIGIN, Purpose.Member.ANY_START);
         assertEquals(List.of("anna"), got);
     }

@@ -10,7 +10,6 @@ import io.carillon.loop.ManualClock;
 import io.carillon.loop.ManualLoop;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.peers.PeerMessage;
 import io.carillon.peers.PeerMessage.Part;
@@ -18,6 +17,7 @@ import io.carillon.peers.PeerMessage.Publishing;
 import io.carillon.peers.PeerMessage.Stored;
 import io.carillon.peers.Peers;
 import io.carillon.record.ShardRecord;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
@@ -131,6 +131,12 @@ final class PeerPublishReceiverTest {
         loop.runUntilIdle();
         assertEquals(before, shardLoop.pending());
         assertEquals(
-                List.of(new Stored(8, ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR, List.of())), told);
+                List.of(
+                        new Stored(
+                                8,
+                                Reason.NOT_SENT.because("the nodes disagree on cluster.shards"),
+                                List.of(),
+                                true)),
+                told);
     }
 }

@@ -27,6 +27,8 @@ import io.carillon.peers.route.PeerNode;
 import io.carillon.record.SelectedMember;
 import io.carillon.record.ShardRecord;
 import io.carillon.session.DropRecord;
+import io.carillon.session.OutcomeCodes;
+import io.carillon.session.PublishOutcome;
 import io.carillon.session.QueueLimits;
 import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
@@ -287,7 +289,7 @@ final class PublishDispatcherTest {
     /** The publisher matches as soon as the call returns. */
     @Test
     void aRetainedMessageIsWaitedForFromTheCallOn() {
-        PublishReceipt receipt = new PublishReceipt(outcomes::add);
+        PublishReceipt receipt = new PublishReceipt(this::record);
         dispatcher.retain(publication(QoS.AT_LEAST_ONCE, "1", true), receipt);
         receipt.seal();
         List<String> done = new ArrayList<>();
@@ -335,7 +337,7 @@ final class PublishDispatcherTest {
         assertEquals(List.of(REJECTED, REJECTED), outcomes);
         assertEquals(0, dispatcher.unansweredBytes());
         wantAt(B);
-        publish(QoS.AT_LEAST_ONCE, "other", false, Receipt.failingFast(outcomes::add));
+        publish(QoS.AT_LEAST_ONCE, "other", false, Receipt.failingFast(this::record));
         lead(C);
         publishFailingFast("back");
         assertEquals(List.of("1:other", "1:back"), sent());
@@ -379,7 +381,7 @@ final class PublishDispatcherTest {
     }
 
     private void publishFailingFast(String payload) {
-        publish(QoS.AT_LEAST_ONCE, payload, true, Receipt.failingFast(outcomes::add));
+        publish(QoS.AT_LEAST_ONCE, payload, true, Receipt.failingFast(this::record));
     }
 
     private void age(long millis) {
@@ -434,7 +436,12 @@ final class PublishDispatcherTest {
         wantAt(B);
         publish(QoS.AT_LEAST_ONCE, "1", false);
         Publishing first = peers.take().getFirst();
-        hear(new Stored(first.receipt(), ReasonCode.SUCCESS, List.of(Part.TRANSIENTS)));
+        hear(
+                new Stored(
+                        first.receipt(),
+                        OutcomeCodes.ofPeer(ReasonCode.SUCCESS, null),
+                        List.of(Part.TRANSIENTS),
+                        false));
         assertEquals(List.of(), outcomes);
         loop.advanceMillis(RETRY_MILLIS);
         assertEquals(List.of("1:1"), sent());
@@ -479,7 +486,7 @@ final class PublishDispatcherTest {
     }
 
     private void chosen(String payload, SelectedMember selected) {
-        PublishReceipt receipt = new PublishReceipt(outcomes::add);
+        PublishReceipt receipt = new PublishReceipt(this::record);
         dispatcher.deliver(
                 publication(QoS.EXACTLY_ONCE, payload, false),
                 new LoopTargets[0],
@@ -516,7 +523,8 @@ final class PublishDispatcherTest {
         }
 
         @Override
-        public void done(ReasonCode outcome) {
+        public void done(PublishOutcome result) {
+            ReasonCode outcome = OutcomeCodes.peer(result);
             outcomes.add(outcome);
         }
 
@@ -536,7 +544,7 @@ final class PublishDispatcherTest {
     }
 
     private void publish(QoS qos, String payload, boolean retain) {
-        publish(qos, payload, retain, outcomes::add);
+        publish(qos, payload, retain, this::record);
     }
 
     private void publish(QoS qos, String payload, boolean retain, Receipt publisher) {
@@ -569,11 +577,21 @@ final class PublishDispatcherTest {
     }
 
     private void answer(Publishing publishing, ReasonCode outcome) {
-        hear(new Stored(publishing.receipt(), outcome, List.of()));
+        hear(
+                new Stored(
+                        publishing.receipt(),
+                        OutcomeCodes.ofPeer(outcome, null),
+                        List.of(),
+                        false));
     }
 
     private void sendBack(Publishing publishing) {
-        hear(new Stored(publishing.receipt(), ReasonCode.SUCCESS, List.of(0)));
+        hear(
+                new Stored(
+                        publishing.receipt(),
+                        OutcomeCodes.ofPeer(ReasonCode.SUCCESS, null),
+                        List.of(0),
+                        false));
     }
 
     private void hear(Stored stored) {
@@ -600,5 +618,9 @@ final class PublishDispatcherTest {
         CompletableFuture<List<DropRecord>> answer = dispatcher.lost(0);
         loop.runUntilIdle();
         return answer.join();
+    }
+
+    private void record(PublishOutcome outcome) {
+        outcomes.add(OutcomeCodes.peer(outcome));
     }
 }

@@ -15,6 +15,7 @@ import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Suback;
 import io.carillon.peers.session.TestConnection.Options;
+import io.carillon.session.OutcomeCodes;
 import io.carillon.shard.api.Attached;
 import io.carillon.shard.api.Publication;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +139,8 @@ final class ModelClient {
             Publication publication =
                     new Publication(sent.packet().message(), QoS.AT_LEAST_ONCE, false, id);
             now.node.dispatch.publish(
-                    publication, outcome -> acknowledged(now, packetId, sent, outcome));
+                    publication,
+                    outcome -> acknowledged(now, packetId, sent, OutcomeCodes.peer(outcome)));
             return;
         }
         asked.merge(packetId, 1, Integer::sum);

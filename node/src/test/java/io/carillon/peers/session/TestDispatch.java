@@ -1,9 +1,12 @@
 package io.carillon.peers.session;
 
-import io.carillon.mqtt.packet.ReasonCode;
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
+import static io.carillon.session.PublishOutcome.Stored.STORED;
+
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
 import io.carillon.record.PublishSequence;
+import io.carillon.session.PublishOutcome;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardMessage;
@@ -42,7 +45,7 @@ final class TestDispatch implements ShardRouter {
         private final Receipt receipt;
         private final long number;
         private int shares;
-        private ReasonCode outcome = ReasonCode.SUCCESS;
+        private PublishOutcome outcome = STORED;
 
         Entry(Publication publication, Receipt receipt, long number, int shares) {
             this.publication = publication;
@@ -159,19 +162,19 @@ final class TestDispatch implements ShardRouter {
             leader.shards.give(
                     shard, shardMessage, outcome -> answered(shard, round, entry, outcome));
         } else {
-            answered(shard, round, entry, ReasonCode.USE_ANOTHER_SERVER);
+            answered(shard, round, entry, NOT_LEADER);
         }
     }
 
-    private void answered(int shard, long round, Entry entry, ReasonCode outcome) {
+    private void answered(int shard, long round, Entry entry, PublishOutcome outcome) {
         Way way = ways.get(shard);
-        if (outcome == ReasonCode.USE_ANOTHER_SERVER) {
+        if (outcome == NOT_LEADER) {
             if (round == way.round && !way.held) {
                 way.held = true;
                 node.cluster.schedule(RETRY_MILLIS, () -> retry(shard, round));
             }
         } else if (way.unanswered.remove(entry)) {
-            if (outcome.isError()) {
+            if (!outcome.isSuccess()) {
                 entry.outcome = outcome;
             }
             if (--entry.shares == 0) {

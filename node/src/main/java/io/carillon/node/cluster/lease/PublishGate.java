@@ -1,15 +1,16 @@
 package io.carillon.node.cluster.lease;
 
-import static io.carillon.mqtt.packet.ReasonCode.USE_ANOTHER_SERVER;
+import static io.carillon.session.PublishOutcome.NotLeader.NOT_LEADER;
 
 import io.carillon.cluster.lease.Lease;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.Router;
 import io.carillon.loop.AnyThread;
 import io.carillon.loop.Loop;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
+import io.carillon.session.PublishOutcome;
+import io.carillon.session.PublishOutcome.Reason;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.shard.api.ShardRouter;
@@ -73,12 +74,12 @@ public final class PublishGate implements ShardRouter, MessageRouter {
             // Else it may have been published elsewhere since, by another leader or over a newer
             // connection: nobody gets it from here.
             boolean stands = first.receipt().isCurrent();
-            pass(stands ? first.task() : () -> first.receipt().done(USE_ANOTHER_SERVER));
+            pass(stands ? first.task() : () -> first.receipt().done(NOT_LEADER));
         }
     }
 
     @Override
-    public @Nullable ReasonCode publish(
+    public @Nullable PublishOutcome publish(
             Publication publication, Match match, @Nullable Receipt receipt) {
         if (receipt == null || isFree()) {
             return router.publish(publication, match, receipt);
@@ -167,7 +168,11 @@ public final class PublishGate implements ShardRouter, MessageRouter {
                         waiting.add(new Held(task, receipt, bytes));
                         waitingBytes.addAndGet(bytes);
                     } else {
-                        pass(() -> receipt.done(ReasonCode.IMPLEMENTATION_SPECIFIC_ERROR));
+                        pass(
+                                () ->
+                                        receipt.done(
+                                                Reason.NOT_SENT.because(
+                                                        "this node is not in sync with the cluster")));
                     }
                 });
     }

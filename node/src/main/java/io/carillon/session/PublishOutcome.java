@@ -1,0 +1,96 @@
+package io.carillon.session;
+
+import org.jspecify.annotations.Nullable;
+
+/** The result of publishing a message. {@link OutcomeCodes} maps it to the protocols. */
+public sealed interface PublishOutcome {
+
+    /** Every receiver has it. */
+    enum Stored implements PublishOutcome {
+        STORED
+    }
+
+    /** There is no receiver. */
+    enum NoSubscribers implements PublishOutcome {
+        NO_SUBSCRIBERS
+    }
+
+    /** A full receiver discarded it by its policy, and all others have it. It is not retried. */
+    record Dropped(String cause) implements PublishOutcome {}
+
+    /** A receiver still needs it, so its publisher must keep it. Others may have it. */
+    record Rejected(Reason reason, String cause) implements PublishOutcome {}
+
+    /** Its topic can never be accepted. */
+    record Invalid(String cause) implements PublishOutcome {}
+
+    /** The ACL does not allow it. */
+    enum Denied implements PublishOutcome {
+        DENIED
+    }
+
+    /** The leader is changing. It may or may not be stored, and is resent under the same number. */
+    enum NotLeader implements PublishOutcome {
+        NOT_LEADER
+    }
+
+    /** Why a message is rejected. */
+    enum Reason {
+        SINK_FULL,
+        WORK_QUEUE_FULL,
+        /** The limit on delayed messages. */
+        OVER_QUOTA,
+        DISK_FULL,
+        OVERLOADED,
+        /** It never reached a receiver's shard, which so has no record of it. */
+        NOT_SENT,
+        /** No quorum, a storage error, or a newer connection of the publisher. */
+        UNAVAILABLE;
+
+        public PublishOutcome because(String cause) {
+            return new Rejected(this, cause);
+        }
+    }
+
+    /** The explanation for logs and error responses; null if the outcome needs none. */
+    default @Nullable String cause() {
+        return null;
+    }
+
+    default boolean isSuccess() {
+        return this instanceof Stored || this instanceof NoSubscribers;
+    }
+
+    /** Whether the publisher must keep the message and send it again. */
+    default boolean needsRetry() {
+        return switch (this) {
+            case Stored _, NoSubscribers _, Dropped _, Invalid _, Denied _ -> false;
+            case Rejected _, NotLeader _ -> true;
+        };
+    }
+
+    /**
+     * Whether the receivers that lack the message have recorded that, so a retry may keep its
+     * number. Below feature level 3 a leader may be of a release that records only full sinks.
+     */
+    default boolean isRecorded(boolean atLevel3) {
+        return this instanceof Rejected rejected
+                && rejected.reason() != Reason.NOT_SENT
+                && (atLevel3 || rejected.reason() == Reason.SINK_FULL);
+    }
+
+    /** Combines the outcomes of two receivers. None may hide one that needs a wider retry. */
+    default PublishOutcome worst(PublishOutcome other) {
+        return other.severity() > severity() ? other : this;
+    }
+
+    private int severity() {
+        return switch (this) {
+            case Stored _, NoSubscribers _ -> 0;
+            case Dropped _ -> 1;
+            case Invalid _, Denied _ -> 2;
+            case Rejected _ -> isRecorded(false) ? 3 : isRecorded(true) ? 4 : 5;
+            case NotLeader _ -> 6;
+        };
+    }
+}
