@@ -190,6 +190,9 @@ public final class ChunkRows {
         row.putNumber(state.head());
         put(row, state.doneBeyond());
         put(row, state.released());
+        if (state.withheld() != null) {
+            state.withheld().putTo(row);
+        }
         return row.toBytes();
     }
 
@@ -202,7 +205,11 @@ public final class ChunkRows {
 
     public static QueueState decodeState(byte[] value) {
         FieldReader row = RowFormat.open(value);
-        return new QueueState(row.getNumber(0, Long.MAX_VALUE), ranges(row), ranges(row));
+        return new QueueState(
+                row.getNumber(0, Long.MAX_VALUE),
+                ranges(row),
+                ranges(row),
+                row.atEnd() ? null : WithheldState.from(row));
     }
 
     /** Pairs of places, upwards: none can be in two of them. */

@@ -1,5 +1,7 @@
 package io.carillon.record;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A session's progress in its queue, beside the chunks that are stored.
  *
@@ -8,8 +10,13 @@ package io.carillon.record;
  *     behind its last, upwards
  * @param released places whose message the subscriber has (PUBREC), as ranges
  */
-public record QueueState(long head, long[] doneBeyond, long[] released) {
+public record QueueState(
+        long head, long[] doneBeyond, long[] released, @Nullable WithheldState withheld) {
     private static final long[] NONE = {};
 
     public static final QueueState NEW = new QueueState(0, NONE, NONE);
+
+    public QueueState(long head, long[] doneBeyond, long[] released) {
+        this(head, doneBeyond, released, null);
+    }
 }

@@ -24,13 +24,17 @@ public record Queued(
         @Nullable Message message,
         long bytesBefore) {
 
-    private static final int PACKET_IDS = 65_535;
+    public static final int PACKET_IDS = 65_535;
 
     /**
      * The packet identifier of this place, 1 to 65,535. It needs no record of its own: a message is
      * sent under the same identifier before and after a crash [MQTT-4.4.0-1].
      */
     public int packetId() {
+        return packetIdAt(seq);
+    }
+
+    public static int packetIdAt(long seq) {
         return 1 + (int) (seq % PACKET_IDS);
     }
 

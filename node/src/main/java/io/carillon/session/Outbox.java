@@ -3,23 +3,19 @@ package io.carillon.session;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.Puback;
 import io.carillon.mqtt.packet.Pubcomp;
-import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.Pubrec;
-import io.carillon.mqtt.packet.Pubrel;
 import io.carillon.mqtt.packet.QoS;
-import io.carillon.mqtt.packet.ReasonCode;
 import io.carillon.record.Queued;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of a durable session and the window of its messages in flight. Messages are stored by
- * records and kept in memory only while the client is connected and soon to get them: what is
- * further back is read in pages.
+ * The stored queue of a durable session: its positions, size and limits. While a client is
+ * connected, an {@link OutboxSender} reads it.
  *
- * <p>Places ({@code seq}) grow without end and give the packet identifiers, so sending a message
- * changes nothing that must be stored. In order of places: in flight, {@code ready}, on disk only.
+ * <p>Positions ({@code seq}) grow without end and give the packet identifiers, so sending a message
+ * changes nothing that must be stored.
  */
 public final class Outbox {
     private static final long PURGE_BYTES = 256 * 1024;
@@ -31,13 +27,14 @@ public final class Outbox {
     private final QueueStore store;
     private QueueLimits limits;
 
-    // For the session.
     private boolean loaded;
     private boolean crashed;
     private long headSeq;
     private long nextSeq;
     private long committedSeq;
     private long sentSeq;
+
+    // Without the withheld messages, which the store counts.
     private long messages;
     private long bytes;
     private long bytesEver;
@@ -51,11 +48,10 @@ public final class Outbox {
     private long doneEver;
     private long settledEver;
 
-    // For the attachment.
-    private boolean attached;
-    private int window;
-    private final ReadAhead ready;
-    private final LinkedHashMap<Integer, Sent> inflight = new LinkedHashMap<>();
+    /** False if the queue certainly has no withheld messages, which saves the lookup. */
+    private boolean withholds;
+
+    private @Nullable OutboxSender sender;
 
     /**
      * The queue of a session.
@@ -68,7 +64,6 @@ public final class Outbox {
         this.session = session;
         this.store = store;
         this.limits = limits;
-        this.ready = new ReadAhead(session, store);
         this.sentSeq = sentSeq;
         this.nextSeq = sentSeq;
         this.crashed = crashed;
@@ -76,10 +71,7 @@ public final class Outbox {
 
     /** The queue of a session that is new: nothing is stored of it. */
     Outbox(long session, QueueStore store, QueueLimits limits) {
-        this.session = session;
-        this.store = store;
-        this.limits = limits;
-        this.ready = new ReadAhead(session, store);
+        this(session, store, limits, 0, false);
         this.loaded = true;
     }
 
@@ -91,26 +83,31 @@ public final class Outbox {
         return sentSeq;
     }
 
-    /**
-     * Messages that wait, those in flight included; only known once something asked for the queue.
-     */
+    /** Messages that are not withheld, including those in flight; known once it is loaded. */
     public long messages() {
         return messages;
     }
 
     /** True if the client gets no more until it has acknowledged a message. */
     public boolean isWindowFull() {
-        return attached && !hasWindow();
+        return sender != null && !sender.hasWindow();
     }
 
     public int inflight() {
-        return inflight.size();
+        return sender == null ? 0 : sender.inflight();
     }
 
-    /** What waits, those in flight included. */
+    /** All messages, including withheld ones and those in flight. */
     public QueueSize size() {
         load();
-        return new QueueSize(messages, bytes, inflight.size());
+        WithheldMessages withheld = withheld();
+        return withheld == null
+                ? new QueueSize(messages, bytes, inflight())
+                : new QueueSize(
+                        messages + withheld.messages(),
+                        bytes + withheld.bytes(),
+                        inflight(),
+                        withheld.messages());
     }
 
     /** Whether something asked for the queue. */
@@ -120,7 +117,11 @@ public final class Outbox {
 
     /** The place of the oldest message that waits, or nearly so. */
     public long oldestSeq() {
-        return attached ? firstSeq() : Math.max(headSeq, droppedSeq);
+        WithheldMessages withheld = withheld();
+        if (withheld != null) {
+            return withheld.oldestSeq();
+        }
+        return sender != null ? sender.firstSeq() : Math.max(headSeq, droppedSeq);
     }
 
     /** The place that the next message gets. */
@@ -151,8 +152,9 @@ public final class Outbox {
         if (size > limits.bytesMax()) {
             return null; // no room can be made for it
         }
-        while (lacksRoom(size)) {
-            if (!limits.dropOldest() || !dropOldest(effects)) {
+        while (isFullFor(size)) {
+            if (!WithheldRemoval.makeRoom(this, size, effects)
+                    && !(limits.dropOldest() && dropOldest(effects))) {
                 return null;
             }
         }
@@ -183,8 +185,8 @@ public final class Outbox {
         if (!qos.acknowledged()) {
             lastQos0Seq = queued.seq();
         }
-        if (attached) {
-            ready.offer(queued);
+        if (sender != null) {
+            sender.ready.offer(queued);
         }
         return queued;
     }
@@ -192,11 +194,9 @@ public final class Outbox {
     /** True if there is no room for so many bytes: another message goes, or the new one. */
     public boolean isFullFor(int size) {
         load();
-        return lacksRoom(size);
-    }
-
-    private boolean lacksRoom(int size) {
-        return messages >= limits.messagesMax() || bytes + size > limits.bytesMax();
+        WithheldMessages withheld = withheld();
+        return messages + (withheld == null ? 0 : withheld.messages()) >= limits.messagesMax()
+                || bytes + (withheld == null ? 0 : withheld.bytes()) + size > limits.bytesMax();
     }
 
     /** True while a QoS 0 message waits here: another must not overtake it [MQTT-4.6.0-5]. */
@@ -215,6 +215,15 @@ public final class Outbox {
         return settledEver < doneEver;
     }
 
+    boolean isSettled(long done) {
+        return settledEver >= done;
+    }
+
+    /** Counts a change that is not durable yet; returns its number for {@link #isSettled}. */
+    long unsettle() {
+        return ++doneEver;
+    }
+
     /** So many messages are durably done with. */
     public void settled(long done) {
         settledEver = Math.max(settledEver, done);
@@ -229,161 +238,89 @@ public final class Outbox {
     void attach(int receiveMaximum) {
         load();
         detach();
-        attached = true;
         store.attached(session, true);
-        window = Math.min(receiveMaximum, limits.inflightMax());
-        ready.reset(headSeq);
+        ReadAhead ready = new ReadAhead(session, store);
+        ready.reset(withholds ? 0 : headSeq);
+        sender = new OutboxSender(this, ready, Math.min(receiveMaximum, limits.inflightMax()));
     }
 
     /** The client is gone: what was read is forgotten, it stays stored. */
     void detach() {
-        if (attached) {
-            headSeq = firstSeq();
+        if (sender != null) {
+            headSeq = oldestSeq();
+            sender.unreserveUnsent();
+            sender.ready.reset(headSeq);
             store.attached(session, false);
+            sender = null;
         }
-        attached = false;
-        ready.reset(headSeq);
-        inflight.clear();
     }
 
-    /**
-     * Sends what the window has room for: after a new attachment, first what may have been sent
-     * before, in its order and under its packet identifiers [MQTT-4.4.0-1] [MQTT3-4.4.0-1]
-     * [MQTT-4.6.0-1] [MQTT3-4.6.0-1], then the rest [MQTT-4.6.0-5] [MQTT-4.6.0-6] [MQTT3-4.6.0-5]
-     * [MQTT3-4.6.0-6]. Nothing is sent again while the connection lasts.
-     */
+    /** Null while no client is connected. */
+    public @Nullable OutboxSender sender() {
+        return sender;
+    }
+
+    /** Sends what the client's window allows. */
     public void sendQueued(long nowMillis, Effects effects) {
-        // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
-        while (attached && hasWindow() && !effects.congested()) {
-            if (ready.isEmpty() && !ready.readPage(committedSeq)) {
-                return;
-            }
-            Queued next = ready.first();
-            if (next.seq() >= committedSeq || inflight.containsKey(next.packetId())) {
-                return;
-            }
-            ready.removeFirst();
-            send(next, nowMillis, effects);
+        if (sender != null) {
+            sender.sendQueued(committedSeq, nowMillis, effects);
         }
     }
 
     /** Leaves to the store what was read ahead: it is read again when it can be sent. */
     public void forgetReadAhead() {
-        ready.forget();
-    }
-
-    /**
-     * What is sent must stand among the first places of the queue if the node crashes now: so the
-     * window is one of messages that are stored, too.
-     */
-    private boolean hasWindow() {
-        return inflight.size() < window && doneEver - settledEver < UNSETTLED_MAX;
-    }
-
-    private void send(Queued next, long nowMillis, Effects effects) {
-        Message message = next.message();
-        if (message == null) {
-            inflight.put(next.packetId(), Sent.of(next));
-            effects.send(new Pubrel(next.packetId()));
-            return;
+        if (sender != null) {
+            sender.ready.forget();
         }
-        boolean again = next.seq() < sentSeq;
-        // What was sent is completed, expired or not [MQTT-4.3.3-7] [MQTT-4.3.3-13].
-        if (!again && message.expired(nowMillis)) {
-            effects.dropped(next, DropListener.Cause.EXPIRED);
-            leave(next.seq(), next.bytes(), QueueExit.EXPIRED, effects); // [MQTT-3.3.2-5]
-            return;
-        }
-        sentSeq = Math.max(sentSeq, next.seq() + 1);
-        if (!next.qos().acknowledged()) {
-            if (!again) { // at most once
-                effects.send(publish(next, message, false, 0));
-            }
-            leave(
-                    next.seq(),
-                    next.bytes(),
-                    again ? QueueExit.AT_MOST_ONCE : QueueExit.DELIVERED,
-                    effects);
-            return;
-        }
-        inflight.put(next.packetId(), Sent.of(next));
-        effects.send(
-                publish(next, message, again, next.packetId())); // [MQTT-3.3.1-1] [MQTT3-3.3.1-1]
     }
 
-    /** DUP says what became of this copy, not of the publisher's [MQTT-3.3.1-3] [MQTT3-3.3.1-3]. */
-    private static Publish publish(Queued queued, Message message, boolean dup, int packetId) {
-        return new Publish(
-                message,
-                queued.qos(),
-                queued.retain(),
-                dup,
-                packetId,
-                queued.subscriptionIdentifiers(),
-                0);
-    }
-
-    /** PUBACK, also one with an error: the message is done with [MQTT-4.3.2-5]. */
     void puback(Puback packet, Effects effects) {
-        Sent sent = inflight.get(packet.packetId());
-        if (sent == null) {
-            return; // of an exchange that is over
+        if (sender != null) {
+            sender.acknowledge(packet, effects);
         }
-        if (sent.qos() != QoS.AT_LEAST_ONCE) {
-            effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBACK for a QoS 2 message");
-            return;
-        }
-        inflight.remove(packet.packetId());
-        leave(
-                sent.seq(),
-                sent.bytes(),
-                packet.reason().isError() ? QueueExit.REJECTED : QueueExit.DELIVERED,
-                effects);
     }
 
-    /**
-     * PUBREC: the client has the message; only PUBREL may follow, never PUBLISH [MQTT-4.3.3-5]
-     * [MQTT-4.3.3-6].
-     */
     void pubrec(Pubrec packet, Effects effects) {
-        int packetId = packet.packetId();
-        Sent sent = inflight.get(packetId);
-        if (sent == null) {
-            if (!packet.reason().isError()) {
-                effects.send(new Pubrel(packetId, ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
-            }
-            return;
+        if (sender != null) {
+            sender.acknowledge(packet, effects);
         }
-        if (sent.qos() != QoS.EXACTLY_ONCE) {
-            effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBREC for a QoS 1 message");
-            return;
-        }
-        if (packet.reason().isError()) {
-            inflight.remove(packetId);
-            leave(sent.seq(), sent.bytes(), QueueExit.REJECTED, effects);
-            return;
-        }
-        if (!sent.released()) {
-            Sent released = sent.release();
-            inflight.put(packetId, released);
-            bytes -= sent.bytes();
-            effects.released(session, sent.seq());
-        }
-        effects.sendAfterCommit(new Pubrel(packetId)); // [MQTT-4.3.3-4]
     }
 
-    /** PUBCOMP: the exchange is over and the packet identifier free. */
     void pubcomp(Pubcomp packet, Effects effects) {
-        Sent sent = inflight.get(packet.packetId());
-        if (sent == null) {
-            return;
+        if (sender != null) {
+            sender.acknowledge(packet, effects);
         }
-        if (!sent.released()) {
-            effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBCOMP before PUBREC");
-            return;
+    }
+
+    void sent(long seq) {
+        sentSeq = Math.max(sentSeq, seq + 1);
+    }
+
+    void released(Sent sent, Effects effects) {
+        bytes -= isWithheld(sent.seq()) ? 0 : sent.bytes();
+        effects.released(session, sent.seq());
+    }
+
+    @Nullable WithheldMessages withheld() {
+        return withholds ? store.withheld(session) : null;
+    }
+
+    /** Whether a message that is still in the queue is withheld. */
+    public boolean isWithheld(long seq) {
+        WithheldMessages withheld = withheld();
+        return withheld != null && withheld.contains(seq);
+    }
+
+    /** Adds a message to the withheld ones, unless it is among them. */
+    WithheldMessages setAside(Queued entry) {
+        doneEver++;
+        if (!isWithheld(entry.seq())) {
+            store.withhold(session, entry);
+            withholds = true;
+            sent(entry.seq());
+            uncount(entry.bytes());
         }
-        inflight.remove(packet.packetId());
-        leave(sent.seq(), sent.bytes(), QueueExit.DELIVERED, effects);
+        return Objects.requireNonNull(withheld());
     }
 
     /**
@@ -392,17 +329,27 @@ public final class Outbox {
      * there, all stays with it [MQTT-4.8.2-4].
      */
     public boolean mayGoToAnother(Queued queued) {
+        WithheldMessages withheld = store.withheld(session);
+        boolean unsent =
+                withheld != null && withheld.contains(queued.seq())
+                        ? withheld.packetId(queued.seq()) == 0
+                        : queued.seq() >= sentSeq();
         return queued.sharedFilter() != null
                 && !queued.released()
-                && (queued.qos() == QoS.AT_LEAST_ONCE || queued.seq() >= sentSeq());
+                && (queued.qos() == QoS.AT_LEAST_ONCE || unsent);
     }
 
     /** Reads the message in flight under a packet identifier; empty if there is none. */
     public List<Queued> readInFlight(int packetId) {
-        Sent sent = inflight.get(packetId);
-        return sent == null
-                ? List.of()
-                : store.read(session, sent.seq(), sent.seq() + 1, 1, Long.MAX_VALUE);
+        long seq = sender == null ? -1 : sender.position(packetId);
+        return seq < 0 ? List.of() : store.read(session, seq, seq + 1, 1, Long.MAX_VALUE);
+    }
+
+    /** Removes the message in flight under a packet identifier, if there is one. */
+    public void removeInFlight(int packetId, QueueExit exit, Effects effects) {
+        if (sender != null) {
+            sender.finish(packetId, exit, effects);
+        }
     }
 
     /** Durable messages from a place on, for a reader that is not attached. They stay queued. */
@@ -431,9 +378,13 @@ public final class Outbox {
         }
     }
 
-    /** Removes a message, just read from the store, from anywhere in a queue that has no client. */
+    /** Removes a message, just read from the store, that is not in flight. */
     public void remove(Queued queued, QueueExit exit, Effects effects) {
         load();
+        if (sender != null) {
+            sender.ready.remove(queued.seq());
+        }
+        WithheldRemoval.abandonPacketId(this, queued);
         leave(queued.seq(), queued.bytes(), exit, effects);
     }
 
@@ -460,14 +411,6 @@ public final class Outbox {
         this.limits = limits;
     }
 
-    /** The first place that may still be stored. */
-    private long firstSeq() {
-        if (!inflight.isEmpty()) {
-            return inflight.values().iterator().next().seq();
-        }
-        return ready.isEmpty() ? ready.endSeq() : ready.first().seq();
-    }
-
     /** The place behind the last message. */
     public long endSeq() {
         load();
@@ -488,6 +431,9 @@ public final class Outbox {
     public int removeUnsent(long endSeq, int max, QueueExit exit, Effects effects) {
         load();
         int dropped = 0;
+        while (dropped < max && WithheldRemoval.removeOldest(this, endSeq, exit, effects)) {
+            dropped++;
+        }
         while (dropped < max) {
             List<Queued> page = takeUnsent(endSeq, max - dropped);
             if (page.isEmpty()) {
@@ -504,37 +450,42 @@ public final class Outbox {
 
     /** Messages that were not sent: first those in memory, which are no longer there then. */
     private List<Queued> takeUnsent(long endSeq, int max) {
-        List<Queued> unsent = ready.take(sentSeq, endSeq, max);
-        return unsent.isEmpty() ? readUnsent(endSeq, max) : unsent;
-    }
-
-    private List<Queued> readUnsent(long endSeq, int max) {
-        long from = Math.max(droppedSeq, Math.max(sentSeq, attached ? ready.endSeq() : headSeq));
+        List<Queued> unsent = sender == null ? List.of() : sender.ready.take(sentSeq, endSeq, max);
+        if (!unsent.isEmpty()) {
+            return unsent;
+        }
+        long from =
+                Math.max(
+                        droppedSeq,
+                        Math.max(sentSeq, sender == null ? headSeq : sender.ready.endSeq()));
         return from >= endSeq ? List.of() : store.read(session, from, endSeq, max, PURGE_BYTES);
     }
 
     /** Drops the oldest message that was not sent; false if there is none. */
     private boolean dropOldest(Effects effects) {
-        Queued oldest = ready.take(sentSeq); // those to send again precede it
-        if (oldest == null) {
-            List<Queued> found = readUnsent(nextSeq, 1);
-            if (found.isEmpty()) {
-                return false;
-            }
-            oldest = found.getFirst();
+        List<Queued> found = takeUnsent(nextSeq, 1);
+        if (found.isEmpty()) {
+            return false;
         }
+        Queued oldest = found.getFirst();
         droppedSeq = oldest.seq() + 1;
         effects.dropped(oldest, DropListener.Cause.QUEUE_FULL);
         leave(oldest.seq(), oldest.bytes(), QueueExit.QUEUE_FULL, effects);
         return true;
     }
 
-    private void leave(long seq, int messageBytes, QueueExit exit, Effects effects) {
+    void leave(long seq, int messageBytes, QueueExit exit, Effects effects) {
         doneEver++;
+        if (!isWithheld(seq)) {
+            uncount(messageBytes);
+        }
+        effects.left(session, seq, exit);
+    }
+
+    private void uncount(int messageBytes) {
         messages--;
         bytes = messages == 0 ? 0 : Math.max(0, bytes - messageBytes);
-        effects.left(session, seq, exit);
-        if (inflight.isEmpty() && ready.isEmpty() && attached && ready.endSeq() == nextSeq) {
+        if (sender != null && sender.inflight() == 0 && sender.ready.nextSeq() == nextSeq) {
             messages = 0; // after a crash the count may include places that were done with
             bytes = 0;
         }
@@ -551,8 +502,12 @@ public final class Outbox {
         nextSeq = Math.max(nextSeq, end.seq());
         bytesEver = end.bytesEver();
         headSeq = nextSeq;
+        WithheldMessages withheld = store.withheld(session);
+        withholds = withheld != null;
+        sentSeq = Math.max(sentSeq, withheld == null ? 0 : withheld.endSeq());
+        long from = withheld == null ? 0 : withheld.regularSeq();
         List<Queued> first =
-                end.messages() == 0 ? List.of() : store.read(session, 0, Long.MAX_VALUE, 1, 1);
+                end.messages() == 0 ? List.of() : store.read(session, from, Long.MAX_VALUE, 1, 1);
         if (!first.isEmpty()) {
             headSeq = first.getFirst().seq();
             messages = end.messages();

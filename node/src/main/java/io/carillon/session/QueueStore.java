@@ -2,6 +2,7 @@ package io.carillon.session;
 
 import io.carillon.record.Queued;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The stored part of a session's queue, as the session reads it. On the shard's loop. */
 public interface QueueStore {
@@ -12,6 +13,12 @@ public interface QueueStore {
      * @param bytesMax no further ones once their messages have so many bytes
      */
     List<Queued> read(long session, long fromSeq, long toSeq, int entriesMax, long bytesMax);
+
+    /** Null if a queue has neither withheld messages nor reserved packet identifiers. */
+    @Nullable WithheldMessages withheld(long session);
+
+    /** Makes an entry a withheld message. {@link #read} still finds it. */
+    void withhold(long session, Queued entry);
 
     /** Where a queue ends. */
     End end(long session);
@@ -33,7 +40,7 @@ public interface QueueStore {
      *
      * @param seq the place behind the last one that was ever used, as far as stored
      * @param bytesEver the bytes of all messages ever queued; 0 if none is stored
-     * @param messages those that are not done with
+     * @param messages those that are neither removed nor withheld
      */
     record End(long seq, long bytesEver, long messages) {}
 }

@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a stored queue that is in memory, as its client is soon to get it: the places up to
@@ -93,10 +92,19 @@ final class ReadAhead {
         }
     }
 
-    /** Takes out the first message from a place on, or returns null if there is none here. */
-    @Nullable Queued take(long fromSeq) {
-        List<Queued> one = take(fromSeq, Long.MAX_VALUE, 1);
-        return one.isEmpty() ? null : one.getFirst();
+    /** The position of the first message here, or else of the next page. */
+    long nextSeq() {
+        return messages.isEmpty() ? endSeq : first().seq();
+    }
+
+    Iterable<Queued> entries() {
+        return messages;
+    }
+
+    void remove(long seq) {
+        if (seq >= nextSeq() && seq < endSeq) {
+            take(seq, seq + 1, 1);
+        }
     }
 
     /** Takes out the first messages between two places, at most so many. */

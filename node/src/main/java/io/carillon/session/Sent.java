@@ -9,13 +9,14 @@ import io.carillon.record.Queued;
  *
  * @param bytes that it counts for against the queue's limit; 0 once it is released
  * @param released true once the subscriber has it (PUBREC)
+ * @param again true if it may have been sent before
  */
-record Sent(long seq, QoS qos, int bytes, boolean released) {
-    static Sent of(Queued queued) {
-        return new Sent(queued.seq(), queued.qos(), queued.bytes(), queued.released());
+record Sent(long seq, QoS qos, int bytes, boolean released, boolean again) {
+    static Sent of(Queued queued, boolean again) {
+        return new Sent(queued.seq(), queued.qos(), queued.bytes(), queued.released(), again);
     }
 
     Sent release() {
-        return new Sent(seq, qos, 0, true);
+        return new Sent(seq, qos, 0, true, again);
     }
 }

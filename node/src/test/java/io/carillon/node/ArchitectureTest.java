@@ -318,7 +318,9 @@ final class ArchitectureTest {
                             onlyCallers(
                                     "StoredQueues.finish",
                                     "StoredQueues.remove",
-                                    "StoredQueues.skip"))
+                                    "StoredQueues.skip",
+                                    "StoredQueues.withhold"))
+                    .and(onlyCallers("WithheldRows.remove", "StoredQueues.remove"))
                     .and(onlyCallers("StoredQueues.skip", "LeaderImports."))
                     .and(onlyCallers("StoredQueues.startAt", "LeaderImports."))
                     .and(

@@ -236,6 +236,16 @@ final class SessionBench implements QueueStore, Effects {
     }
 
     @Override
+    public @Nullable WithheldMessages withheld(long number) {
+        return null;
+    }
+
+    @Override
+    public void withhold(long number, Queued entry) {
+        throw new AssertionError("no ACL applies here");
+    }
+
+    @Override
     public boolean isMemoryFull() {
         return readAheadBytes > readAheadBytesMax;
     }

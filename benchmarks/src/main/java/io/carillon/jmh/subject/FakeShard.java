@@ -9,7 +9,9 @@ import io.carillon.session.DropListener;
 import io.carillon.session.Effects;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueStore;
+import io.carillon.session.WithheldMessages;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A durable session's view of its shard, with nothing behind it: no record is kept. */
 final class FakeShard implements Effects, QueueStore {
@@ -87,6 +89,16 @@ final class FakeShard implements Effects, QueueStore {
 
     @Override
     public void readAhead(long more) {}
+
+    @Override
+    public @Nullable WithheldMessages withheld(long number) {
+        return null;
+    }
+
+    @Override
+    public void withhold(long number, Queued entry) {
+        throw new AssertionError("no ACL applies here");
+    }
 
     @Override
     public boolean isMemoryFull() {

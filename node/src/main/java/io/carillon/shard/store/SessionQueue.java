@@ -63,6 +63,9 @@ final class SessionQueue {
 
     long unreadableFrom;
 
+    /** Null until a message is withheld. */
+    @Nullable WithheldRows withheld;
+
     SessionQueue(long session, QueueState state) {
         this.session = session;
         this.head = state.head();
@@ -207,6 +210,15 @@ final class SessionQueue {
         chunks.put(first, new Open(end, chunk.block(), left(first, end)));
     }
 
+    void removeWithheld(long seq, long row) {
+        released.remove(seq);
+        removed.add(row);
+    }
+
+    void withheldChanged() {
+        advanced = true;
+    }
+
     void startAt(long seq) {
         head = seq;
         advanced = true;
@@ -228,6 +240,13 @@ final class SessionQueue {
         if (!attached) {
             chunks.clear();
         }
-        return new Advance(session, new QueueState(head, beyond.ranges(), released.ranges()), gone);
+        return new Advance(
+                session,
+                new QueueState(
+                        head,
+                        beyond.ranges(),
+                        released.ranges(),
+                        withheld == null || withheld.isEmpty() ? null : withheld.state()),
+                gone);
     }
 }

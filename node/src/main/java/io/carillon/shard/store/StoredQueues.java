@@ -10,16 +10,21 @@ import io.carillon.record.ShardRecord.Advance;
 import io.carillon.record.ShardRecord.Heard;
 import io.carillon.record.ShardRecord.QueuesChanged;
 import io.carillon.record.ShardRecord.Received;
+import io.carillon.record.WithheldState;
 import io.carillon.session.QueueExit;
 import io.carillon.session.QueueStore;
+import io.carillon.session.WithheldMessages;
 import io.carillon.shard.api.QueueCounters;
 import io.carillon.storage.StoreView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +49,7 @@ public final class StoredQueues implements QueueStore {
     private final Supplier<ShardRecord> turnRecord = this::take;
     private final List<SessionQueue> changed = new ArrayList<>();
     private final Map<PublishSource, Received> origins = new LinkedHashMap<>();
+    private final List<Chunk> withheldChunks = new ArrayList<>();
     private long bytes;
     private int entries;
     private int chunkEntries;
@@ -192,8 +198,39 @@ public final class StoredQueues implements QueueStore {
         SessionQueue queue = of(session);
         if (!queue.isDone(seq)) {
             finish(queue, seq);
-            counters.left(exit).increment();
+        } else if (queue.withheld == null || !queue.withheld.remove(seq)) {
+            return;
         }
+        counters.left(exit).increment();
+    }
+
+    @Override
+    public @Nullable WithheldMessages withheld(long session) {
+        WithheldRows rows = of(session).withheld;
+        return rows == null || rows.isEmpty() ? null : rows;
+    }
+
+    @Override
+    public void withhold(long session, Queued entry) {
+        begin(Objects.requireNonNull(entry.message()), false, false);
+        SessionQueue queue = of(session);
+        finish(queue, entry.seq()); // may close the open record, so it comes first
+        if (queue.withheld == null) {
+            queue.withheld = withheldRows(queue, WithheldState.NONE);
+        }
+        withheldChunks.add(queue.withheld.add(entry));
+    }
+
+    private WithheldRows withheldRows(SessionQueue queue, WithheldState state) {
+        return new WithheldRows(
+                store,
+                journal,
+                queue,
+                state,
+                () -> {
+                    change(queue);
+                    queue.withheldChanged();
+                });
     }
 
     private void finish(SessionQueue queue, long seq) {
@@ -254,6 +291,45 @@ public final class StoredQueues implements QueueStore {
     public List<Queued> read(
             long session, long fromSeq, long toSeq, int entriesMax, long bytesMax) {
         SessionQueue queue = of(session);
+        WithheldRows withheld = queue.withheld;
+        if (withheld == null) {
+            return readChunks(queue, fromSeq, toSeq, entriesMax, bytesMax);
+        }
+        List<Queued> found = new ArrayList<>();
+        long room = bytesMax;
+        for (long from = fromSeq;
+                found.size() < entriesMax && room > 0;
+                from = found.getLast().seq() + 1) {
+            int max = entriesMax - found.size();
+            List<Queued> page =
+                    merge(
+                            withheld.read(from, toSeq, max, room),
+                            readChunks(queue, from, toSeq, max, room),
+                            max);
+            if (page.isEmpty()) {
+                break;
+            }
+            found.addAll(page);
+            room -= page.stream().mapToLong(Queued::bytes).sum();
+        }
+        return found;
+    }
+
+    /** Stops where the earlier page ends, since more may follow that one. */
+    private static List<Queued> merge(List<Queued> one, List<Queued> other, int max) {
+        if (one.isEmpty() || other.isEmpty()) {
+            return one.isEmpty() ? other : one;
+        }
+        long last = Math.min(one.getLast().seq(), other.getLast().seq());
+        return Stream.concat(one.stream(), other.stream())
+                .filter(entry -> entry.seq() <= last)
+                .sorted(Comparator.comparingLong(Queued::seq))
+                .limit(max)
+                .toList();
+    }
+
+    private List<Queued> readChunks(
+            SessionQueue queue, long fromSeq, long toSeq, int entriesMax, long bytesMax) {
         makeReadable(queue, toSeq);
         List<Queued> found = new ArrayList<>();
         long foundBytes = 0;
@@ -297,13 +373,12 @@ public final class StoredQueues implements QueueStore {
 
     /** The end of a queue in a store that no leader uses. */
     public static End end(StoreView store, long session) {
-        return end(store, load(store, session));
+        return end(store, new SessionQueue(session, load(store, session)));
     }
 
-    private static SessionQueue load(StoreView store, long session) {
+    private static QueueState load(StoreView store, long session) {
         byte[] state = store.get(Spaces.QUEUE_STATES, Keys.of(session));
-        return new SessionQueue(
-                session, state == null ? QueueState.NEW : ChunkRows.decodeState(state));
+        return state == null ? QueueState.NEW : ChunkRows.decodeState(state);
     }
 
     private static End end(StoreView store, SessionQueue queue) {
@@ -342,7 +417,11 @@ public final class StoredQueues implements QueueStore {
         if (known != null) {
             return known;
         }
-        SessionQueue queue = load(store, session);
+        QueueState state = load(store, session);
+        SessionQueue queue = new SessionQueue(session, state);
+        if (state.withheld() != null) {
+            queue.withheld = withheldRows(queue, state.withheld());
+        }
         sessions.put(session, queue);
         return queue;
     }
@@ -396,6 +475,8 @@ public final class StoredQueues implements QueueStore {
                 advances.add(advance);
             }
         }
+        chunks.addAll(withheldChunks);
+        withheldChunks.clear();
         if (reusedBlock != 0) {
             blocks.retain(reusedBlock, references);
             references = 0;

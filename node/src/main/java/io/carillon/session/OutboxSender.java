@@ -1,0 +1,317 @@
+package io.carillon.session;
+
+import io.carillon.mqtt.packet.Message;
+import io.carillon.mqtt.packet.Packet;
+import io.carillon.mqtt.packet.Puback;
+import io.carillon.mqtt.packet.Pubcomp;
+import io.carillon.mqtt.packet.Publish;
+import io.carillon.mqtt.packet.Pubrec;
+import io.carillon.mqtt.packet.Pubrel;
+import io.carillon.mqtt.packet.QoS;
+import io.carillon.mqtt.packet.ReasonCode;
+import io.carillon.record.Queued;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Sends a stored queue to one connection, and tracks the messages in flight. It makes one pass over
+ * the queue in the order of positions, withheld messages included, and another after each {@link
+ * #rewind}.
+ */
+public final class OutboxSender {
+    /**
+     * Bounds the progress row. A crash adds at most one window and {@link Outbox#UNSETTLED_MAX}.
+     */
+    static final int RESERVATIONS_MAX = 8_192;
+
+    final ReadAhead ready;
+    private final Outbox queue;
+    private final int window;
+    private final LinkedHashMap<Integer, Sent> inflight = new LinkedHashMap<>();
+
+    /** Withheld messages that have a packet identifier, but were not sent under it yet. */
+    private Set<Long> unsent = Set.of();
+
+    // An identifier is used only once its reservation, or the end of it, is durable.
+    private long reservedAt;
+    private long unreservedAt;
+
+    private boolean paused;
+    private boolean rewound;
+
+    /** The client has accepted a withheld message in this pass. */
+    private boolean restoring;
+
+    OutboxSender(Outbox queue, ReadAhead ready, int window) {
+        this.queue = queue;
+        this.ready = ready;
+        this.window = window;
+    }
+
+    int inflight() {
+        return inflight.size();
+    }
+
+    /** The first position that may still be stored, if nothing is withheld. */
+    long firstSeq() {
+        return inflight.isEmpty() ? ready.nextSeq() : inflight.values().iterator().next().seq();
+    }
+
+    /** Withheld messages from this position on may be readable again. */
+    long deniedEndSeq() {
+        return restoring ? ready.nextSeq() : Long.MAX_VALUE;
+    }
+
+    /** True if a withheld message's identifier is reserved, and certainly unused. */
+    boolean isUnsent(long seq) {
+        return unsent.contains(seq);
+    }
+
+    /**
+     * What is sent must stand among the first places of the queue if the node crashes now: so the
+     * window is one of messages that are stored, too.
+     */
+    boolean hasWindow() {
+        return inflight.size() < window
+                && queue.isSettled(queue.doneEver() - Outbox.UNSETTLED_MAX + 1);
+    }
+
+    /** Sends nothing until {@link #rewind}. */
+    public void pause() {
+        paused = true;
+    }
+
+    /** Starts over at the oldest message. The connection has returned all that it did not send. */
+    public void rewind() {
+        paused = false;
+        rewound = true;
+        restoring = false;
+        ready.reset(queue.oldestSeq());
+    }
+
+    /**
+     * Sends what the window has room for: after a new attachment, first what may have been sent
+     * before, in its order and under its packet identifiers [MQTT-4.4.0-1] [MQTT3-4.4.0-1]
+     * [MQTT-4.6.0-1] [MQTT3-4.6.0-1], then the rest [MQTT-4.6.0-5] [MQTT-4.6.0-6] [MQTT3-4.6.0-5]
+     * [MQTT3-4.6.0-6]. Nothing is sent again while the connection lasts.
+     */
+    void sendQueued(long committedSeq, long nowMillis, Effects effects) {
+        // [MQTT-3.3.4-9] [MQTT-4.9.0-2]: never more in flight than the client's receive maximum.
+        while (!paused && hasWindow() && !effects.congested() && readAhead(committedSeq)) {
+            Queued next = ready.first();
+            int packetId = next.seq() < committedSeq ? packetId(next) : 0;
+            if (packetId == 0 || inflight.containsKey(packetId)) {
+                return;
+            }
+            ready.removeFirst();
+            send(next, packetId, nowMillis, effects);
+        }
+    }
+
+    private boolean readAhead(long committedSeq) {
+        while (ready.isEmpty() && ready.readPage(committedSeq)) {
+            if (rewound) {
+                inflight.values().forEach(sent -> ready.remove(sent.seq()));
+            }
+        }
+        return !ready.isEmpty();
+    }
+
+    /** The identifier to send a message under, or 0 if it has to wait. */
+    private int packetId(Queued next) {
+        WithheldMessages withheld = queue.withheld();
+        if (withheld == null || !withheld.contains(next.seq())) {
+            if (withheld == null
+                    || !withheld.isReserved(next.packetId())
+                    || !next.qos().acknowledged()
+                    || next.released()) {
+                return queue.isSettled(unreservedAt) ? next.packetId() : 0;
+            }
+            queue.setAside(next); // to give it another identifier
+        }
+        if (withheld.packetId(next.seq()) == 0) {
+            reservePage(withheld);
+        }
+        return queue.isSettled(reservedAt) ? withheld.packetId(next.seq()) : 0;
+    }
+
+    private void reservePage(WithheldMessages withheld) {
+        unreserveUnsent();
+        unsent = new HashSet<>();
+        for (Queued entry : ready.entries()) {
+            long seq = entry.seq();
+            if (withheld.contains(seq) && withheld.packetId(seq) == 0) {
+                if (!withheld.reserveUnused(seq, queue.sentSeq())) {
+                    break;
+                }
+                unsent.add(seq);
+            }
+        }
+        if (!unsent.isEmpty()) {
+            reservedAt = queue.unsettle();
+        }
+    }
+
+    void unreserveUnsent() {
+        WithheldMessages withheld = queue.withheld();
+        if (withheld != null) {
+            unsent.forEach(withheld::unreserve);
+        }
+    }
+
+    private void send(Queued next, int packetId, long nowMillis, Effects effects) {
+        Message message = next.message();
+        if (message == null) {
+            inflight.put(packetId, Sent.of(next, true));
+            effects.send(new Pubrel(packetId));
+            return;
+        }
+        boolean again =
+                next.seq() < queue.sentSeq() && (unsent.isEmpty() || !unsent.remove(next.seq()));
+        // What was sent is completed, expired or not [MQTT-4.3.3-7] [MQTT-4.3.3-13].
+        if (!again && message.expired(nowMillis)) {
+            effects.dropped(next, DropListener.Cause.EXPIRED);
+            unreserve(next.seq());
+            queue.leave(next.seq(), next.bytes(), QueueExit.EXPIRED, effects); // [MQTT-3.3.2-5]
+            return;
+        }
+        queue.sent(next.seq());
+        if (!next.qos().acknowledged()) {
+            if (!again) {
+                effects.send(publish(next, message, false, 0));
+            }
+            queue.leave(
+                    next.seq(),
+                    next.bytes(),
+                    again ? QueueExit.AT_MOST_ONCE : QueueExit.DELIVERED,
+                    effects);
+            return;
+        }
+        inflight.put(packetId, Sent.of(next, again));
+        effects.send(publish(next, message, again, packetId)); // [MQTT-3.3.1-1] [MQTT3-3.3.1-1]
+    }
+
+    void acknowledge(Packet packet, Effects effects) {
+        switch (packet) {
+            case Puback puback -> puback(puback, effects);
+            case Pubrec pubrec -> pubrec(pubrec, effects);
+            case Pubcomp pubcomp -> pubcomp(pubcomp, effects);
+            default -> throw new IllegalArgumentException("not an acknowledgement: " + packet);
+        }
+    }
+
+    /** DUP says what became of this copy, not of the publisher's [MQTT-3.3.1-3] [MQTT3-3.3.1-3]. */
+    private static Publish publish(Queued queued, Message message, boolean dup, int packetId) {
+        return new Publish(
+                message,
+                queued.qos(),
+                queued.retain(),
+                dup,
+                packetId,
+                queued.subscriptionIdentifiers(),
+                0);
+    }
+
+    /** PUBACK, also one with an error: the message is done with [MQTT-4.3.2-5]. */
+    private void puback(Puback packet, Effects effects) {
+        Sent sent = inflight.get(packet.packetId());
+        if (sent == null) {
+            return; // of an exchange that is over
+        }
+        if (sent.qos() != QoS.AT_LEAST_ONCE) {
+            effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBACK for a QoS 2 message");
+            return;
+        }
+        finish(
+                packet.packetId(),
+                packet.reason().isError() ? QueueExit.REJECTED : QueueExit.DELIVERED,
+                effects);
+    }
+
+    /**
+     * PUBREC: the client has the message; only PUBREL may follow, never PUBLISH [MQTT-4.3.3-5]
+     * [MQTT-4.3.3-6].
+     */
+    private void pubrec(Pubrec packet, Effects effects) {
+        int packetId = packet.packetId();
+        Sent sent = inflight.get(packetId);
+        if (sent == null) {
+            if (!packet.reason().isError()) {
+                effects.send(new Pubrel(packetId, ReasonCode.PACKET_IDENTIFIER_NOT_FOUND));
+            }
+            return;
+        }
+        if (sent.qos() != QoS.EXACTLY_ONCE) {
+            effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBREC for a QoS 1 message");
+            return;
+        }
+        if (packet.reason().isError()) {
+            finish(packetId, QueueExit.REJECTED, effects);
+            return;
+        }
+        if (!sent.released()) {
+            Sent released = sent.release();
+            inflight.put(packetId, released);
+            queue.released(sent, effects);
+        }
+        effects.sendAfterCommit(new Pubrel(packetId)); // [MQTT-4.3.3-4]
+    }
+
+    /** PUBCOMP: the exchange is over and the packet identifier free. */
+    private void pubcomp(Pubcomp packet, Effects effects) {
+        Sent sent = inflight.get(packet.packetId());
+        if (sent == null) {
+            return;
+        }
+        if (!sent.released()) {
+            effects.violation(ReasonCode.PROTOCOL_ERROR, "PUBCOMP before PUBREC");
+            return;
+        }
+        finish(packet.packetId(), QueueExit.DELIVERED, effects);
+    }
+
+    /** The position of the message in flight under an identifier, or -1. */
+    public long position(int packetId) {
+        Sent sent = inflight.get(packetId);
+        return sent == null ? -1 : sent.seq();
+    }
+
+    /** Keeps a message in flight, which the client may not read, for the next pass. */
+    public void withhold(int packetId, Queued entry, Effects effects) {
+        Sent sent = Objects.requireNonNull(inflight.remove(packetId));
+        WithheldMessages withheld = queue.setAside(entry);
+        if (!sent.again() || sent.qos() != QoS.EXACTLY_ONCE) {
+            withheld.unreserve(sent.seq());
+        } else if (withheld.isReserved(packetId) || withheld.reservations() < RESERVATIONS_MAX) {
+            withheld.reserve(sent.seq(), packetId); // the client may have it under this identifier
+        } else {
+            effects.dropped(entry, DropListener.Cause.NOT_ALLOWED);
+            queue.remove(entry, QueueExit.NOT_AUTHORIZED, effects);
+        }
+    }
+
+    /** Ends the exchange under an identifier, if there is one. */
+    void finish(int packetId, QueueExit exit, Effects effects) {
+        Sent sent = inflight.remove(packetId);
+        if (sent != null) {
+            boolean withheld = unreserve(sent.seq());
+            queue.leave(sent.seq(), sent.bytes(), exit, effects);
+            if (withheld) {
+                unreservedAt = queue.doneEver();
+                restoring |= exit == QueueExit.DELIVERED;
+            }
+        }
+    }
+
+    /** False unless the message is withheld. */
+    private boolean unreserve(long seq) {
+        WithheldMessages withheld = queue.withheld();
+        if (withheld == null || !withheld.contains(seq)) {
+            return false;
+        }
+        withheld.unreserve(seq);
+        return true;
+    }
+}
