@@ -1,5 +1,6 @@
 package io.carillon.net;
 
+import io.carillon.admission.Admission;
 import io.carillon.auth.Access;
 import io.carillon.loop.AnyThread;
 import io.carillon.mqtt.codec.DecoderLimits;
@@ -69,6 +70,11 @@ public final class ConnectionFactory {
      */
     public ConnectionHandler newConnection(ListenerInfo listener) {
         return new ConnectionHandler(broker, listener, open);
+    }
+
+    /** The clients' admission check, which the admin API shares. */
+    public Admission admission() {
+        return broker.admission();
     }
 
     /** The clients that are connected, for operators. */

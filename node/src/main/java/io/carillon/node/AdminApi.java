@@ -248,7 +248,6 @@ record AdminApi(
         Handlers handlers = new Handlers();
         CarillonConfig config = config();
         Shards shards = core.shards();
-        int packetBytesMax = config.get(MqttKeys.MAX_PACKET_SIZE);
         new NodeFacts(
                         name(),
                         Version.TEXT,
@@ -276,9 +275,8 @@ record AdminApi(
                 new Publishing(
                         core.trie(),
                         core.messages(),
-                        core.poisonTopics(),
-                        shards,
-                        packetBytesMax,
+                        connections.admission(),
+                        Limits.clients(config).publishRate(),
                         core.time());
         ImportReceipts receipts = new ImportReceipts(core.metadata(), shards);
         receipts.migrateWhenFinalized();
@@ -305,7 +303,8 @@ record AdminApi(
         BanService.register(handlers, core.bans());
         handlers.on(FinalizeUpgradeRequest.class, new UpgradeFinalizer(core.metadata())::run);
         var expiryMax = config.get(MqttKeys.SESSION_EXPIRY_MAX);
-        new ImportAnswers(shards.imports(), receipts, packetBytesMax, expiryMax, core.time())
+        new ImportAnswers(
+                        shards.imports(), receipts, connections.admission(), expiryMax, core.time())
                 .register(handlers);
 
         new Snapshots(core.store(), shards).register(handlers);

@@ -1,5 +1,7 @@
 package io.carillon.node;
 
+import io.carillon.admission.PublishCheck;
+import io.carillon.admission.PublishEntry;
 import io.carillon.auth.Identity;
 import io.carillon.auth.stored.AuthorPermissions;
 import io.carillon.bridge.Bridges;
@@ -9,7 +11,7 @@ import io.carillon.record.Author;
 import io.carillon.shard.api.PublishRights;
 import java.util.concurrent.CompletableFuture;
 
-/** Applies the ACL to wills and retained messages, except those of bridges. */
+/** Applies the ACL to due wills, due delayed messages and retained messages. */
 record AuthorRights(AuthorPermissions permissions) implements PublishRights {
     @Override
     public boolean mayPublish(Author author, Topic topic, QoS qos, boolean retain) {
@@ -29,7 +31,9 @@ record AuthorRights(AuthorPermissions permissions) implements PublishRights {
     }
 
     private boolean isExempt(Author author) {
-        return allowsAll() || Bridges.isSession(author.clientId());
+        PublishEntry entered =
+                Bridges.isSession(author.clientId()) ? PublishEntry.BRIDGE : PublishEntry.CLIENT;
+        return allowsAll() || !entered.requires(PublishCheck.ACL);
     }
 
     private static Identity identity(Author author) {

@@ -101,7 +101,7 @@ final class Limits {
                 clients.connectTimeoutMillis(),
                 clients.publishTimeoutMillis(),
                 clients.slowReaderTimeoutMillis(),
-                PublishRate.UNLIMITED,
+                clients.publishRate(),
                 null);
     }
 

@@ -4,6 +4,7 @@ import com.google.rpc.Code;
 import io.carillon.admin.message.ImportReceipts;
 import io.carillon.admin.reply.Await;
 import io.carillon.admin.reply.Handlers;
+import io.carillon.admission.Admission;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.ImportResult;
 import io.carillon.api.v1.ImportResult.Outcome;
@@ -27,14 +28,13 @@ public final class ImportAnswers {
     public ImportAnswers(
             Imports imports,
             ImportReceipts receipts,
-            int messageBytesMax,
+            Admission admission,
             long sessionExpiryMillisMax,
             InstantSource clock) {
         this.imports = imports;
         this.receipts = receipts;
         this.decoder =
-                new ImportDecoder(
-                        messageBytesMax, Math.ceilDiv(sessionExpiryMillisMax, 1_000), clock);
+                new ImportDecoder(admission, Math.ceilDiv(sessionExpiryMillisMax, 1_000), clock);
     }
 
     /** Hands an item to its shard. */

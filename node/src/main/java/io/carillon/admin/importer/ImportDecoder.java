@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Timestamp;
 import com.google.rpc.Code;
+import io.carillon.admission.Admission;
+import io.carillon.admission.Denial;
+import io.carillon.admission.PublishCheck;
+import io.carillon.admission.PublishEntry;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.ImportedMessage;
 import io.carillon.api.v1.ImportedSession;
@@ -34,7 +38,7 @@ import java.util.List;
  * is an {@link IllegalArgumentException} or {@link InvalidTopic}; what a higher limit would let in
  * is {@link Refused}.
  */
-record ImportDecoder(int messageBytesMax, long expirySecondsMax, InstantSource clock) {
+record ImportDecoder(Admission admission, long expirySecondsMax, InstantSource clock) {
     private static final int PACKET_ID_MAX = 65_535;
     private static final int IN_FLIGHT_SPAN_MAX = 4_096;
     private static final int NAME_BYTES_MAX = 65_535;
@@ -43,11 +47,8 @@ record ImportDecoder(int messageBytesMax, long expirySecondsMax, InstantSource c
     private static final long SECONDS_MAX = 253_402_300_799L;
 
     Publication retained(ImportedMessage given) throws Refused {
-        Message message = message(given);
+        Message message = message(PublishEntry.IMPORT_RETAINED, given);
         require(message.payload().length > 0, "it is empty");
-        require(
-                !message.topic().name().startsWith("$SYS/"),
-                "topics under $SYS are reserved for the broker");
         require(!message.expired(clock.millis()), "it has expired");
         return new Publication(message, qos(given.getQos()), true, null);
     }
@@ -144,10 +145,16 @@ record ImportDecoder(int messageBytesMax, long expirySecondsMax, InstantSource c
                 Arrays.stream(identifiers).allMatch(ImportDecoder::isIdentifier),
                 "a subscription identifier is out of range");
         return new Publish(
-                message(given), qos(given.getQos()), given.getRetain(), false, 0, identifiers, 0);
+                message(PublishEntry.IMPORT_QUEUED, given),
+                qos(given.getQos()),
+                given.getRetain(),
+                false,
+                0,
+                identifiers,
+                0);
     }
 
-    private Message message(ImportedMessage given) throws Refused {
+    private Message message(PublishEntry entry, ImportedMessage given) throws Refused {
         MessageProperties properties =
                 new ForwardedProperties(
                                 given.getText(),
@@ -173,14 +180,18 @@ record ImportDecoder(int messageBytesMax, long expirySecondsMax, InstantSource c
                         given.getPayload().toByteArray(),
                         properties,
                         given.hasExpires() ? millis(given.getExpires()) : Message.NEVER);
-        if (message.bytes() > messageBytesMax) {
-            throw new Refused(
-                    Code.RESOURCE_EXHAUSTED,
-                    "a message has more than "
-                            + messageBytesMax
-                            + " bytes: raise mqtt.maxPacketSize");
+        Denial denial =
+                admission.check(
+                        entry,
+                        null,
+                        message,
+                        qos(given.getQos()),
+                        entry == PublishEntry.IMPORT_RETAINED);
+        if (denial == null) {
+            return message;
         }
-        return message;
+        require(denial.check() == PublishCheck.SIZE, denial.cause());
+        throw new Refused(Code.RESOURCE_EXHAUSTED, denial.cause() + ": raise that limit");
     }
 
     private static long millis(Timestamp time) {

@@ -7,13 +7,15 @@ import io.carillon.api.v1.PublishBatchRequest;
 import io.carillon.api.v1.PublishBatchResponse;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.api.v1.PublishResult;
+import io.carillon.auth.Identity;
 import io.carillon.session.PublishOutcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Routes all messages of a batch before it waits, so that they share disk syncs. Blocks. */
-record BatchPublishing(Publishing publishing, Publishing.Permit permit) {
+record BatchPublishing(Publishing publishing, @Nullable Identity user) {
     private static final int MESSAGES_MAX = 1_000;
     private static final long TIMEOUT_SECONDS = 10;
     private static final PublishResult TIMED_OUT =
@@ -41,7 +43,7 @@ record BatchPublishing(Publishing publishing, Publishing.Permit permit) {
 
     private CompletableFuture<PublishResult> start(BatchMessage message) {
         try {
-            Publishing.Pending pending = publishing.start(request(message), permit);
+            Publishing.Pending pending = publishing.start(request(message), user);
             return pending.outcome()
                     .thenApply(outcome -> result(outcome, pending.matched()))
                     .completeOnTimeout(TIMED_OUT, TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -26,11 +26,7 @@ public record MessageHandlers(
         new WorkQueueHandlers(node, shards).register(handlers);
         handlers.on(ListRetainedRequest.class, new RetainedPages(shards, led)::read);
         handlers.on(ReadRetained.class, new RetainedSlices(shards, receipts)::read);
-        handlers.on(
-                PublishRequest.class,
-                request -> publishing.publish(request, Publishing.Permit.ADMIN));
-        handlers.on(
-                PublishBatchRequest.class,
-                new BatchPublishing(publishing, Publishing.Permit.ADMIN)::publish);
+        handlers.on(PublishRequest.class, request -> publishing.publish(request, null));
+        handlers.on(PublishBatchRequest.class, new BatchPublishing(publishing, null)::publish);
     }
 }

@@ -5,18 +5,24 @@ import static io.carillon.session.PublishOutcome.Stored.STORED;
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Await;
+import io.carillon.admission.Admission;
+import io.carillon.admission.Denial;
+import io.carillon.admission.PublishCheck;
+import io.carillon.admission.PublishEntry;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.PublishRequest;
 import io.carillon.api.v1.PublishResponse;
 import io.carillon.api.v1.UserProperty;
+import io.carillon.auth.Identity;
 import io.carillon.delivery.MessageRouter;
-import io.carillon.delivery.PoisonTopics;
 import io.carillon.mqtt.codec.ForwardedProperties;
 import io.carillon.mqtt.packet.Message;
 import io.carillon.mqtt.packet.MessageProperties;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.UserProperties;
+import io.carillon.net.connection.PublishRate;
+import io.carillon.record.Principal;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Denied;
 import io.carillon.session.PublishOutcome.Dropped;
@@ -25,7 +31,6 @@ import io.carillon.session.PublishOutcome.NoSubscribers;
 import io.carillon.session.PublishOutcome.NotLeader;
 import io.carillon.session.PublishOutcome.Rejected;
 import io.carillon.session.PublishOutcome.Stored;
-import io.carillon.shard.Shards;
 import io.carillon.shard.api.Publication;
 import io.carillon.shard.api.Receipt;
 import io.carillon.topic.Match;
@@ -40,48 +45,41 @@ import org.jspecify.annotations.Nullable;
 public final class Publishing {
     private final TopicTrie trie;
     private final MessageRouter router;
-    private final PoisonTopics poisonTopics;
-    private final Shards shards;
-    private final int bytesMax;
+    private final Admission admission;
+    private final TokenRates rates;
     private final InstantSource clock;
 
     public Publishing(
             TopicTrie trie,
             MessageRouter router,
-            PoisonTopics poisonTopics,
-            Shards shards,
-            int bytesMax,
+            Admission admission,
+            PublishRate rate,
             InstantSource clock) {
         this.trie = trie;
         this.router = router;
-        this.poisonTopics = poisonTopics;
-        this.shards = shards;
-        this.bytesMax = bytesMax;
+        this.admission = admission;
+        this.rates = new TokenRates(rate);
         this.clock = clock;
     }
 
-    /** Returns once the message is stored wherever it must be. */
-    PublishResponse publish(PublishRequest request, Permit permit) throws Refused {
-        Pending pending = start(request, permit);
+    /**
+     * Returns once the message is stored wherever it must be.
+     *
+     * @param user that of a publish-only token; null for an admin
+     */
+    PublishResponse publish(PublishRequest request, @Nullable Identity user) throws Refused {
+        Pending pending = start(request, user);
         check(Await.answer(pending.outcome()));
         return PublishResponse.newBuilder().setMatched(pending.matched()).build();
-    }
-
-    /** Authorizes a message and attributes it to its publisher. */
-    interface Permit {
-        Permit ADMIN = (message, qos, retain) -> new Publication(message, qos, retain, null);
-
-        Publication grant(Message message, QoS qos, boolean retain) throws Refused;
     }
 
     /** A message that has been routed but may not be stored yet. */
     record Pending(boolean matched, CompletableFuture<PublishOutcome> outcome) {}
 
     /** Validates and routes a message without waiting for the disk. */
-    Pending start(PublishRequest request, Permit permit) throws Refused {
-        Publication publication = permit.grant(message(request), qos(request), request.getRetain());
-        Match match =
-                trie.match(shards.features().delayed().finalTopic(publication.message().topic()));
+    Pending start(PublishRequest request, @Nullable Identity user) throws Refused {
+        Publication publication = admit(user, message(request), qos(request), request.getRetain());
+        Match match = trie.match(admission.delays().finalTopic(publication.message().topic()));
         CompletableFuture<PublishOutcome> stored = new CompletableFuture<>();
         boolean awaited = publication.qos().acknowledged();
         PublishOutcome outcome =
@@ -93,21 +91,42 @@ public final class Publishing {
         return new Pending(!match.isEmpty(), stored);
     }
 
+    private Publication admit(@Nullable Identity user, Message message, QoS qos, boolean retain)
+            throws Refused {
+        PublishEntry entry = user == null ? PublishEntry.API_ADMIN : PublishEntry.API_TOKEN;
+        Denial denial = admission.check(entry, user, message, qos, retain);
+        if (denial != null) {
+            throw user != null && denial.check() == PublishCheck.ACL
+                    ? new Refused(
+                            Code.PERMISSION_DENIED,
+                            "user %s may not publish to %s: %s"
+                                    .formatted(
+                                            user.userName(),
+                                            message.topic().name(),
+                                            denial.cause()))
+                    : new Refused(Code.INVALID_ARGUMENT, denial.cause());
+        }
+        if (user == null) {
+            return new Publication(message, qos, retain, null);
+        }
+        if (entry.requires(PublishCheck.RATE)
+                && !rates.tryAcquire(user.clientId(), message.bytes())) {
+            throw new Refused(
+                    Code.RESOURCE_EXHAUSTED,
+                    "the token exceeds mqtt.publishRate, so the message was not published; try again later");
+        }
+        return new Publication(
+                message,
+                qos,
+                retain,
+                user.clientId(),
+                0,
+                null,
+                new Principal(user.userName(), user.groups()));
+    }
+
     private Message message(PublishRequest request) throws Refused {
         Topic topic = Topics.topic(request.getTopic());
-        if (topic.name().startsWith("$SYS/")) {
-            throw new Refused(
-                    Code.INVALID_ARGUMENT,
-                    "topics under $SYS are reserved for the broker; choose another");
-        }
-        String invalidDelay = shards.features().delayed().rejection(topic);
-        if (invalidDelay != null) {
-            throw new Refused(Code.INVALID_ARGUMENT, invalidDelay);
-        }
-        boolean deletesRetained = request.getRetain() && request.getPayload().isEmpty();
-        if (!deletesRetained && !poisonTopics.admit(topic, null)) {
-            throw new Refused(Code.INVALID_ARGUMENT, PoisonTopics.REJECTION);
-        }
         if (request.getExpiry().getSeconds() < 0 || request.getExpiry().getNanos() < 0) {
             throw new Refused(Code.INVALID_ARGUMENT, "expiry is negative; omit it for no expiry");
         }
@@ -117,18 +136,7 @@ public final class Publishing {
                                 + request.getExpiry().getSeconds() * 1_000
                                 + request.getExpiry().getNanos() / 1_000_000
                         : Message.NEVER;
-        Message message =
-                new Message(
-                        topic, request.getPayload().toByteArray(), properties(request), expires);
-        if (message.bytes() > bytesMax) {
-            throw new Refused(
-                    Code.INVALID_ARGUMENT,
-                    "the message has "
-                            + message.bytes()
-                            + " bytes; mqtt.maxPacketSize allows "
-                            + bytesMax);
-        }
-        return message;
+        return new Message(topic, request.getPayload().toByteArray(), properties(request), expires);
     }
 
     private static MessageProperties properties(PublishRequest request) throws Refused {

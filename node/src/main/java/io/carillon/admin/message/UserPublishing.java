@@ -7,9 +7,6 @@ import io.carillon.api.Refused;
 import io.carillon.api.between.PublishAsUser;
 import io.carillon.auth.Access;
 import io.carillon.auth.Identity;
-import io.carillon.net.publish.PublishPermission;
-import io.carillon.record.Principal;
-import io.carillon.shard.api.Publication;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -30,10 +27,10 @@ public record UserPublishing(
         handlers.on(
                 PublishAsUser.class,
                 request -> {
-                    Publishing.Permit permit = permit(identity(request));
+                    Identity user = identity(request);
                     return request.hasBatch()
-                            ? new BatchPublishing(publishing, permit).publish(request.getBatch())
-                            : publishing.publish(request.getSingle(), permit);
+                            ? new BatchPublishing(publishing, user).publish(request.getBatch())
+                            : publishing.publish(request.getSingle(), user);
                 });
     }
 
@@ -62,19 +59,6 @@ public record UserPublishing(
                                         "the token's user "
                                                 + request.getUser()
                                                 + " does not exist, is disabled or is banned; ask an admin"));
-    }
-
-    private Publishing.Permit permit(Identity identity) {
-        Principal principal = new Principal(identity.userName(), identity.groups());
-        return (message, qos, retain) -> {
-            if (!PublishPermission.toPublish(access, identity, message.topic(), qos, retain)) {
-                throw new Refused(
-                        Code.PERMISSION_DENIED,
-                        "the ACL of user %s denies this message to %s; carillonctl acl check names the rule"
-                                .formatted(identity.userName(), message.topic().name()));
-            }
-            return new Publication(message, qos, retain, identity.clientId(), 0, null, principal);
-        };
     }
 
     private static InetSocketAddress address(PublishAsUser request) {

@@ -3,6 +3,7 @@ package io.carillon.admin.user;
 import com.google.rpc.Code;
 import io.carillon.admin.reply.Handlers;
 import io.carillon.admin.reply.MetadataCalls;
+import io.carillon.admission.Admission;
 import io.carillon.api.Refused;
 import io.carillon.api.v1.AclRuling;
 import io.carillon.api.v1.CheckAclRequest;
@@ -19,7 +20,6 @@ import io.carillon.mqtt.packet.InvalidTopic;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.mqtt.packet.TopicFilter;
-import io.carillon.net.publish.PublishPermission;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -96,7 +96,7 @@ public record AclAnswers(
             throws Refused {
         return switch (asked.getAction()) {
             case PUBLISH ->
-                    PublishPermission.whyPublish(
+                    Admission.whyPublish(
                             access, identity, Topic.of(asked.getTopic()), qos, asked.getRetain());
             case SUBSCRIBE -> access.whySubscribe(identity, TopicFilter.of(asked.getTopic()), qos);
             case RECEIVE -> access.whyReceive(identity, Topic.of(asked.getTopic()));

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.carillon.mqtt.packet.Connect;
 import io.carillon.mqtt.packet.ReasonCode;
-import io.carillon.mqtt.packet.Will;
 import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.ListenerInfo;
 import io.carillon.session.ProtocolViolation;
@@ -41,20 +40,6 @@ final class ConnectChecks {
             // [MQTT-3.1.3-8] [MQTT3-3.1.3-9]
             throw new ProtocolViolation(
                     ReasonCode.CLIENT_IDENTIFIER_NOT_VALID, "the client id is empty");
-        }
-        Will will = connect.will();
-        if (will == null) {
-            return;
-        }
-        if (will.qos().level() > limits.maximumQos().level()) {
-            // [MQTT-3.2.2-12]
-            throw new ProtocolViolation(
-                    ReasonCode.QOS_NOT_SUPPORTED, "the will has QoS " + will.qos().level());
-        }
-        if (will.retain() && !limits.retainAvailable()) {
-            // [MQTT-3.2.2-13]
-            throw new ProtocolViolation(
-                    ReasonCode.RETAIN_NOT_SUPPORTED, "the will is a retained message");
         }
     }
 

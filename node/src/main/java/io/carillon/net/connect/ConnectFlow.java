@@ -1,5 +1,7 @@
 package io.carillon.net.connect;
 
+import io.carillon.admission.Denial;
+import io.carillon.admission.PublishEntry;
 import io.carillon.auth.AccessDecision;
 import io.carillon.auth.AuthResult;
 import io.carillon.auth.AuthResult.Accepted;
@@ -8,7 +10,6 @@ import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.EnhancedAuthenticator.Exchange;
 import io.carillon.auth.Identity;
 import io.carillon.auth.Login;
-import io.carillon.delivery.PoisonTopics;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Auth;
 import io.carillon.mqtt.packet.Connack;
@@ -29,7 +30,6 @@ import io.carillon.net.listen.channel.ContinuedChannel;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
 import io.carillon.net.loop.Timeouts;
-import io.carillon.net.publish.PublishPermission;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.SessionCommand.Detach;
 import io.carillon.shard.api.AttachRequest;
@@ -197,21 +197,21 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
             return;
         }
         Will will = asked.will();
-        String invalidDelay =
+        Denial denial =
                 will == null
                         ? null
-                        : broker.features().shards().delayed().rejection(will.message().topic());
-        if (invalidDelay != null) {
-            connection.close(ReasonCode.TOPIC_NAME_INVALID, "will: " + invalidDelay);
-            return;
-        }
-        if (will != null
-                && !PublishPermission.toPublish(
-                        broker.access(),
-                        identity,
-                        will.message().topic(),
-                        will.qos(),
-                        will.retain())) {
+                        : broker.admission()
+                                .check(
+                                        PublishEntry.WILL_AT_CONNECT,
+                                        identity,
+                                        will.message(),
+                                        will.qos(),
+                                        will.retain());
+        if (will != null && denial != null) {
+            if (denial.reasonCode() != ReasonCode.NOT_AUTHORIZED) {
+                connection.close(denial.reasonCode(), "will: " + denial.cause());
+                return;
+            }
             if (!connection.listener().compatibility().dropDeniedWill()) {
                 connection.close(
                         ReasonCode.NOT_AUTHORIZED,
@@ -223,11 +223,6 @@ public final class ConnectFlow extends Timeouts.Entry implements Stage {
                     agreed.clientId(),
                     will.message().topic());
             will = null;
-        }
-        if (will != null
-                && !broker.poisonTopics().admit(will.message().topic(), agreed.clientId())) {
-            connection.close(ReasonCode.TOPIC_NAME_INVALID, "will: " + PoisonTopics.REJECTION);
-            return;
         }
         String user = identity.userName();
         UserQuota users = open.users();

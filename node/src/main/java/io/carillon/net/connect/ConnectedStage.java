@@ -1,5 +1,6 @@
 package io.carillon.net.connect;
 
+import io.carillon.admission.Admission;
 import io.carillon.auth.AuthResult.Refused;
 import io.carillon.auth.Identity;
 import io.carillon.loop.AnyThread;
@@ -41,7 +42,6 @@ import io.carillon.net.loop.EventLoopDelivery;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
 import io.carillon.net.publish.PublishFlow;
-import io.carillon.net.publish.PublishPermission;
 import io.carillon.net.publish.PublishTarget;
 import io.carillon.net.subscribe.DurableLink;
 import io.carillon.net.subscribe.SessionLink;
@@ -394,7 +394,7 @@ public final class ConnectedStage implements Stage {
                 connection.address(),
                 out.packetBytesMax(),
                 out.fits(like),
-                PublishPermission.whyPublish(
+                Admission.whyPublish(
                         broker.access(),
                         client.identity(),
                         like.message().topic(),

@@ -1,5 +1,6 @@
 package io.carillon.net.connection;
 
+import io.carillon.admission.Admission;
 import io.carillon.auth.Access;
 import io.carillon.delivery.MessageRouter;
 import io.carillon.delivery.PoisonTopics;
@@ -32,5 +33,15 @@ public record Broker(
         ClientFeatures features) {
     public Broker {
         retained = List.copyOf(retained);
+    }
+
+    public Admission admission() {
+        return new Admission(
+                decoderLimits,
+                limits.maximumQos(),
+                limits.retainAvailable(),
+                features.shards().delayed(),
+                poisonTopics,
+                access);
     }
 }

@@ -1,5 +1,7 @@
 package io.carillon.net.connection;
 
+import io.carillon.timing.RateLimiter;
+
 /**
  * The limit on one client's publishing per second; 0 is no limit.
  *
@@ -10,5 +12,18 @@ public record PublishRate(long messages, long bytes) {
 
     public boolean isLimited() {
         return messages > 0 || bytes > 0;
+    }
+
+    public Limiter newLimiter() {
+        return new Limiter(new RateLimiter(messages), new RateLimiter(bytes));
+    }
+
+    /** One publisher's token buckets. */
+    public record Limiter(RateLimiter messageRate, RateLimiter byteRate) {
+        /** A positive result is how many nanoseconds the publisher must pause. */
+        public long borrow(int messages, int bytes, long nowNanos) {
+            return Math.max(
+                    messageRate.borrow(messages, nowNanos), byteRate.borrow(bytes, nowNanos));
+        }
     }
 }

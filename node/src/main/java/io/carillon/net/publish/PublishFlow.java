@@ -3,7 +3,10 @@ package io.carillon.net.publish;
 import static io.carillon.session.PublishOutcome.Denied.DENIED;
 import static io.carillon.session.PublishOutcome.Stored.STORED;
 
-import io.carillon.delivery.PoisonTopics;
+import io.carillon.admission.Admission;
+import io.carillon.admission.Denial;
+import io.carillon.admission.PublishCheck;
+import io.carillon.admission.PublishEntry;
 import io.carillon.loop.OnEventLoop;
 import io.carillon.mqtt.packet.Packet;
 import io.carillon.mqtt.packet.Puback;
@@ -15,7 +18,6 @@ import io.carillon.mqtt.packet.UserProperties;
 import io.carillon.net.connection.Broker;
 import io.carillon.net.connection.Client;
 import io.carillon.net.connection.ClientConnection;
-import io.carillon.net.connection.ClientLimits;
 import io.carillon.net.connection.PublishRate;
 import io.carillon.net.connection.ReceiveQuota;
 import io.carillon.net.loop.NetCount;
@@ -27,7 +29,6 @@ import io.carillon.session.OutcomeCodes;
 import io.carillon.session.ProtocolViolation;
 import io.carillon.session.PublishOutcome;
 import io.carillon.session.PublishOutcome.Invalid;
-import io.carillon.shard.api.DelaySettings;
 import io.carillon.shard.api.Publication;
 import io.carillon.topic.Match;
 import java.util.List;
@@ -53,7 +54,8 @@ public final class PublishFlow implements AckQueue.Sink {
     private final ReceiveQuota quota;
     private final PublishRoutes routes;
     private final AckQueue acks;
-    private final DelaySettings delays;
+    private final Admission admission;
+    private final PublishEntry entry;
     private final @Nullable PublishThrottle throttle;
 
     private boolean refusalLogged;
@@ -76,7 +78,13 @@ public final class PublishFlow implements AckQueue.Sink {
         this.client = client;
         this.session = session;
         this.quota = quota;
-        this.delays = broker.features().shards().delayed();
+        this.admission = broker.admission();
+        this.entry =
+                switch (connection.listener().transport()) {
+                    case TCP, TLS, WEBSOCKET, SECURE_WEBSOCKET -> PublishEntry.CLIENT;
+                    case UDP, DTLS -> PublishEntry.MQTT_SN;
+                    case IN_PROCESS -> PublishEntry.BRIDGE;
+                };
 
         this.routes = new PublishRoutes(broker.access());
         this.acks =
@@ -84,7 +92,9 @@ public final class PublishFlow implements AckQueue.Sink {
                         connection.deliveryLoop(), this, broker.limits().publishTimeoutMillis());
         PublishRate rate = broker.limits().publishRate();
         this.throttle =
-                rate.isLimited() ? new PublishThrottle(connection, client.id(), rate) : null;
+                rate.isLimited() && entry.requires(PublishCheck.RATE)
+                        ? new PublishThrottle(connection, client.id(), rate)
+                        : null;
     }
 
     public void publish(Publish received) {
@@ -93,19 +103,10 @@ public final class PublishFlow implements AckQueue.Sink {
             throttle.published(received.message().bytes());
         }
         Publish packet = connection.timed(received);
-        check(packet);
-        String invalidDelay = delays.rejection(packet.message().topic());
-        if (invalidDelay != null) {
-            rejectDelay(packet, invalidDelay);
-            return;
-        }
         PublishRoute route = routes.of(packet.message().topic());
-        if (!route.allows(packet.qos(), packet.retain(), broker.access(), client.identity())) {
-            refuse(packet);
-            return;
-        }
-        if (!broker.poisonTopics().admit(packet.message().topic(), client.id())) {
-            rejectTopic(packet, PoisonTopics.REJECTION);
+        Denial denial = route.check(packet, admission, entry, client.identity());
+        if (denial != null) {
+            deny(packet, denial);
             return;
         }
         // [MQTT-3.3.4-1] [MQTT3-3.3.4-1]
@@ -119,17 +120,14 @@ public final class PublishFlow implements AckQueue.Sink {
         }
     }
 
-    private void check(Publish packet) {
-        ClientLimits limits = broker.limits();
-        if (packet.qos().level() > limits.maximumQos().level()) {
-            // [MQTT-3.2.2-11]
-            throw new ProtocolViolation(
-                    ReasonCode.QOS_NOT_SUPPORTED, "PUBLISH with QoS " + packet.qos().level());
-        }
-        if (packet.retain() && !limits.retainAvailable()) {
-            // [MQTT-3.2.2-14]
-            throw new ProtocolViolation(
-                    ReasonCode.RETAIN_NOT_SUPPORTED, "PUBLISH of a retained message");
+    private void deny(Publish packet, Denial denial) {
+        switch (denial.check()) {
+            case ACL, RESERVED_TOPIC, BRIDGE_STATE -> refuse(packet);
+            case DELAY -> rejectDelay(packet, denial.cause());
+            case CONTROL_CHARACTERS, CONTROL_CHARACTERS_IN_DELETE ->
+                    rejectTopic(packet, denial.cause());
+            case SIZE, TOPIC_BYTES, TOPIC_LEVELS, USER_PROPERTIES, QOS, RETAIN, RATE ->
+                    throw new ProtocolViolation(denial.reasonCode(), denial.cause());
         }
     }
 
@@ -181,7 +179,7 @@ public final class PublishFlow implements AckQueue.Sink {
                 null,
                 packet.retain()
                                 || broker.sessions().hasSinks()
-                                || delays.appliesTo(packet.message().topic())
+                                || admission.delays().appliesTo(packet.message().topic())
                         ? client.principal()
                         : null);
     }
@@ -226,7 +224,7 @@ public final class PublishFlow implements AckQueue.Sink {
                     client.id(),
                     connection.address(),
                     packet.message().topic(),
-                    PublishPermission.whyPublish(
+                    Admission.whyPublish(
                                     broker.access(),
                                     client.identity(),
                                     packet.message().topic(),

@@ -1,8 +1,12 @@
 package io.carillon.net.publish;
 
-import io.carillon.auth.Access;
+import io.carillon.admission.Admission;
+import io.carillon.admission.Denial;
+import io.carillon.admission.PublishCheck;
+import io.carillon.admission.PublishEntry;
 import io.carillon.auth.Identity;
 import io.carillon.loop.OnEventLoop;
+import io.carillon.mqtt.packet.Publish;
 import io.carillon.mqtt.packet.QoS;
 import io.carillon.mqtt.packet.Topic;
 import io.carillon.topic.LiveMatch;
@@ -16,10 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class PublishRoute {
     private final Topic topic;
 
-    /** A bit for each QoS and retain flag: whether it was asked, and whether it is allowed. */
-    private int asked;
-
+    // A bit for each QoS and retain flag.
     private int allowed;
+    private int denied;
     private @Nullable LiveMatch match;
 
     PublishRoute(Topic topic) {
@@ -30,15 +33,25 @@ final class PublishRoute {
         return topic.equals(other);
     }
 
-    boolean allows(QoS qos, boolean retain, Access access, Identity identity) {
-        int bit = bit(qos, retain);
-        if ((asked & bit) == 0) {
-            asked |= bit;
-            if (PublishPermission.toPublish(access, identity, topic, qos, retain)) {
-                allowed |= bit;
-            }
+    /** The admission check, cached while the ACL is unchanged. Null if the message is admitted. */
+    @Nullable Denial check(
+            Publish packet, Admission admission, PublishEntry entry, Identity identity) {
+        int bit = bit(packet.qos(), packet.retain());
+        // The check records the latest publisher of a topic with a control character.
+        if ((allowed & bit) != 0 && !topic.hasControlCharacter()) {
+            return null;
         }
-        return (allowed & bit) != 0;
+        if ((denied & bit) != 0) {
+            return Denial.BY_ACL;
+        }
+        Denial denial =
+                admission.check(entry, identity, packet.message(), packet.qos(), packet.retain());
+        if (denial == null) {
+            allowed |= bit;
+        } else if (denial.check() == PublishCheck.ACL) {
+            denied |= bit;
+        }
+        return denial;
     }
 
     private static int bit(QoS qos, boolean retain) {

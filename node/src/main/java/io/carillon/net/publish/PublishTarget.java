@@ -1,5 +1,6 @@
 package io.carillon.net.publish;
 
+import io.carillon.admission.Admission;
 import io.carillon.auth.Access;
 import io.carillon.auth.Identity;
 import io.carillon.mqtt.packet.QoS;
@@ -8,6 +9,6 @@ import io.carillon.mqtt.packet.Topic;
 /** The parts of a PUBLISH or will that authorization depends on. */
 public record PublishTarget(Topic topic, QoS qos, boolean retain) {
     public boolean isAllowed(Access access, Identity identity) {
-        return PublishPermission.toPublish(access, identity, topic, qos, retain);
+        return Admission.whyPublish(access, identity, topic, qos, retain).allowed();
     }
 }

@@ -6,7 +6,6 @@ import io.carillon.net.connection.PublishRate;
 import io.carillon.net.loop.NetCount;
 import io.carillon.net.loop.ReadGate;
 import io.carillon.net.loop.Timeouts;
-import io.carillon.timing.RateLimiter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,21 +16,19 @@ final class PublishThrottle extends Timeouts.Entry {
 
     private final ClientConnection connection;
     private final String clientId;
-    private final RateLimiter messageRate;
-    private final RateLimiter byteRate;
+    private final PublishRate.Limiter limiter;
     private boolean logged;
 
     PublishThrottle(ClientConnection connection, String clientId, PublishRate rate) {
         this.connection = connection;
         this.clientId = clientId;
-        this.messageRate = new RateLimiter(rate.messages());
-        this.byteRate = new RateLimiter(rate.bytes());
+        this.limiter = rate.newLimiter();
     }
 
     /** A message of that size has come: the next one may have to wait. */
     void published(int bytes) {
         long now = connection.deliveryLoop().loop().ticker().nanoTime();
-        long early = Math.max(messageRate.borrow(1, now), byteRate.borrow(bytes, now));
+        long early = limiter.borrow(1, bytes, now);
         if (early > 0) {
             connection.gate().close(ReadGate.Reason.PUBLISH_RATE);
             connection.deliveryLoop().timeouts().set(this, early);
